@@ -19,10 +19,12 @@ import dev.partita.cli.migrate.MigrateCommand;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.regions.RegionsCommand;
 import dev.partita.cli.sql.SqlCommand;
+import dev.partita.cli.text.ProcessArguments;
 import dev.partita.cli.transfer.ExportCommand;
 import dev.partita.cli.transfer.ImportCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -82,6 +84,15 @@ public final class PartitaCommand {
    */
   int run(String[] arguments, PrintWriter out, PrintWriter err) {
     List<String> words = new ArrayList<>(Arrays.asList(arguments));
+    try {
+      // The statements of sql may have another encoding.
+      if (words.indexOf("sql") != 0) {
+        words = new ArrayList<>(ProcessArguments.recover(words, null));
+      }
+    } catch (IOException garbled) {
+      err.println("partita: " + garbled.getMessage());
+      return 2;
+    }
     boolean meansStart =
         words.isEmpty() || (words.getFirst().startsWith("-") && !isOwn(words.getFirst()));
     if (meansStart) {

@@ -3,6 +3,7 @@ package dev.partita.cli.sql;
 import dev.partita.cli.options.EncodingOption;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.text.ProcessArguments;
 import dev.partita.client.ApiClient;
 import dev.partita.client.ApiException;
 import dev.partita.client.Endpoint;

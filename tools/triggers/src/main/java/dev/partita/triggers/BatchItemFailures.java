@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * Reads which records of a batch have failed, in the format of Lambda's ReportBatchItemFailures.
- * Nothing, {@code null}, {@code {}} and an empty or null list mean that none failed. An entry
- * without an identifier means that the whole batch failed.
+ * Nothing, {@code null}, {@code {}}, {@code []} and an empty or null list mean that none failed. An
+ * entry without an identifier means that the whole batch failed.
  */
 final class BatchItemFailures {
   private final Set<String> identifiers = new HashSet<>();
@@ -22,7 +22,11 @@ final class BatchItemFailures {
     BatchItemFailures failures = new BatchItemFailures();
     try (JsonParser parser = JsonFields.FACTORY.createParser(answer)) {
       JsonToken first = parser.nextToken();
-      if (first != null && first != JsonToken.VALUE_NULL) {
+      if (first == JsonToken.START_ARRAY) {
+        if (parser.nextToken() != JsonToken.END_ARRAY) {
+          throw new IOException("a list of failures must be the member batchItemFailures");
+        }
+      } else if (first != null && first != JsonToken.VALUE_NULL) {
         JsonFields.object(parser, name -> failures.member(parser, name));
       }
     } catch (IOException e) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -72,7 +73,8 @@ public final class CommandTarget implements TriggerHandler {
 
   @Override
   public DeliveryOutcome handle(StreamBatch batch) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).start();
+    Process process =
+        new ProcessBuilder(ProcessText.command(command, Map.of(), ProcessText.LOCALE)).start();
     Output output = new Output();
     try (CommandInput input = new CommandInput(process, batch.eventJson())) {
       Thread printed = thread("out", () -> drain(process.getInputStream(), output, true));

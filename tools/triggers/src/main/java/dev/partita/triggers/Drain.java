@@ -116,7 +116,7 @@ final class Drain {
   synchronized Optional<String> awaitBegin(long deadlineNanos) throws InterruptedException {
     return await(() -> hasBegun || hasEnded, deadlineNanos)
         ? Optional.ofNullable(broken)
-        : Optional.of("timed out");
+        : Optional.of("timed out while waiting for the server to describe the stream");
   }
 
   synchronized void beginRound() {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A Lambda handler in a file of Python or JavaScript.
+ * A Lambda handler in a file of Python, JavaScript or TypeScript.
  *
  * @param file an absolute path
  * @param name of the function in the file
@@ -39,13 +39,15 @@ record FunctionCode(Path file, String name) {
     for (String extension : List.of(".js", ".mjs", ".cjs")) {
       candidates.put(handler.substring(0, first) + extension, handler.substring(first + 1));
     }
-    List<FunctionCode> found = new ArrayList<>();
-    candidates.forEach((file, name) -> {
-      Path path = directory.resolve(file).normalize();
-      if (Files.isRegularFile(path)) {
-        found.add(new FunctionCode(path, name));
+    List<FunctionCode> found = existing(candidates, directory);
+    if (found.isEmpty()) {
+      // Only now, because compiled JavaScript often lies beside its TypeScript.
+      candidates.put(module + "/__init__.py", handler.substring(last + 1));
+      for (String extension : List.of(".ts", ".mts", ".cts")) {
+        candidates.put(handler.substring(0, first) + extension, handler.substring(first + 1));
       }
-    });
+      found = existing(candidates, directory);
+    }
     if (found.size() != 1) {
       throw new IOException(
           "handler %s needs exactly one of the files %s, but there are %d"
@@ -54,7 +56,21 @@ record FunctionCode(Path file, String name) {
     return found.getFirst();
   }
 
-  /** The command that loads the handler and connects to a socket. */
+  private static List<FunctionCode> existing(Map<String, String> candidates, Path directory) {
+    List<FunctionCode> found = new ArrayList<>();
+    candidates.forEach((file, name) -> {
+      Path path = directory.resolve(file).normalize();
+      if (Files.isRegularFile(path)) {
+        found.add(new FunctionCode(path, name));
+      }
+    });
+    return found;
+  }
+
+  /**
+   * The command that loads the handler and connects to a socket. It needs files in the socket's
+   * directory until the handler is loaded.
+   */
   List<String> command(Path socket) throws IOException {
     boolean isPython = file.toString().endsWith(".py");
     String script;
@@ -62,13 +78,15 @@ record FunctionCode(Path file, String name) {
         FunctionCode.class.getResourceAsStream(isPython ? "runtime.py" : "runtime.js")) {
       script = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
-    if (!isPython) {
-      // The top-level names of node -e are global, and would collide with the handler's.
-      script = "(() => {" + script + "})();";
+    List<String> command = new ArrayList<>();
+    if (isPython) {
+      command.addAll(List.of("python3", "-X", "utf8", "-u", "-c", script));
+    } else {
+      // With node -e, require and module would be global, even in an ES module.
+      Path runtime = Files.writeString(socket.resolveSibling("runtime.cjs"), script);
+      command.addAll(List.of("node", runtime.toString()));
     }
-    List<String> command =
-        new ArrayList<>(isPython ? List.of("python3", "-u", "-c") : List.of("node", "-e"));
-    command.addAll(List.of(script, socket.toString(), file.toString(), name));
+    command.addAll(List.of(socket.toString(), file.toString(), name));
     return command;
   }
 }

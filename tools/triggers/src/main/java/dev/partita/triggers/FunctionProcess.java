@@ -14,10 +14,12 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -60,11 +62,13 @@ final class FunctionProcess implements AutoCloseable {
   /**
    * Starts a process and waits until it has loaded the handler.
    *
-   * @param builder has the directory and the environment
+   * @param builder has the directory and the inherited environment
+   * @param variables added to that
    */
   static FunctionProcess start(
       FunctionCode code,
       ProcessBuilder builder,
+      Map<String, String> variables,
       Duration timeout,
       OutputStream out,
       OutputStream err)
@@ -76,7 +80,9 @@ final class FunctionProcess implements AutoCloseable {
     FunctionProcess started = null;
     try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       server.bind(UnixDomainSocketAddress.of(socket)).configureBlocking(false);
-      started = new FunctionProcess(builder.command(code.command(socket)), out, err);
+      builder.environment().putAll(variables);
+      builder.command(ProcessText.command(code.command(socket), variables, ProcessText.LOCALE));
+      started = new FunctionProcess(builder, out, err);
       SocketChannel accepted = server.accept();
       for (; accepted == null; accepted = server.accept()) {
         started.await(server, SelectionKey.OP_ACCEPT, deadline);
@@ -95,7 +101,11 @@ final class FunctionProcess implements AutoCloseable {
       }
       throw failed;
     } finally {
-      Files.deleteIfExists(socket);
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+        for (Path file : files) {
+          Files.delete(file);
+        }
+      }
       Files.delete(directory);
     }
   }

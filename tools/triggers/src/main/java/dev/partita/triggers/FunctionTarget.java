@@ -11,23 +11,26 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a Lambda handler, written in Python or JavaScript, for each batch. As on Lambda, a process
- * is reused after a result or an exception, and replaced after a crash or a timeout; concurrent
- * batches get a process each.
+ * Calls a Lambda handler, written in Python, JavaScript or TypeScript, for each batch. As on
+ * Lambda, a process is reused after a result or an exception, and replaced after a crash or a
+ * timeout; concurrent batches get a process each.
  */
 public final class FunctionTarget implements TriggerHandler, AutoCloseable {
   /** Further batches wait. */
   private static final int PROCESSES_MAX = 16;
 
   private static final Duration LOAD_MIN = Duration.ofMinutes(1);
+  private static final Pattern NOT_INHERITED =
+      Pattern.compile("AWS_((DEFAULT_)?PROFILE|(SESSION|SECURITY)_TOKEN)|LC_.*");
 
   private final Settings settings;
 
@@ -105,35 +108,52 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
 
   private FunctionProcess startProcess() throws IOException, InterruptedException {
     ProcessBuilder builder = new ProcessBuilder().directory(directory.toFile());
-    Map<String, String> variables = builder.environment();
-    if (ownVariables != null) {
-      variables
-          .keySet()
-          .removeAll(
-              Set.of(
-                  "AWS_PROFILE", "AWS_DEFAULT_PROFILE", "AWS_SESSION_TOKEN", "AWS_SECURITY_TOKEN"));
+    Map<String, String> inherited = builder.environment();
+    Map<String, String> variables = lambdaVariables();
+    if (ownVariables == null) {
+      variables.keySet().removeAll(inherited.keySet());
+    } else {
+      inherited.keySet().removeIf(name -> NOT_INHERITED.matcher(name).matches());
       variables.putAll(ownVariables);
       // Python would reuse its bytecode after an edit of equal length within one second.
       variables.put("PYTHONDONTWRITEBYTECODE", "1");
     }
     variables.put("AWS_REGION", settings.region());
     variables.put("AWS_DEFAULT_REGION", settings.region());
-    Map.of(
-            "_HANDLER", settings.handler(),
-            "LAMBDA_TASK_ROOT", directory.toString(),
-            "AWS_LAMBDA_FUNCTION_NAME", name(),
-            "AWS_LAMBDA_FUNCTION_VERSION", "$LATEST",
-            "AWS_LAMBDA_FUNCTION_MEMORY_SIZE", "128",
-            "AWS_LAMBDA_LOG_GROUP_NAME", "/aws/lambda/" + name(),
-            "AWS_LAMBDA_LOG_STREAM_NAME", UUID.randomUUID().toString())
-        .forEach(variables::putIfAbsent);
     Duration timeout = Collections.max(List.of(LOAD_MIN, settings.timeout()));
     try {
-      return FunctionProcess.start(code, builder, timeout, out, err);
+      return FunctionProcess.start(code, builder, variables, timeout, out, err);
     } catch (IOException failed) {
       throw new IOException(
           "failed to load handler " + settings.handler() + ": " + failed.getMessage(), failed);
     }
+  }
+
+  /**
+   * Source: "Defined runtime environment variables" in Lambda's guide. Those with the address of a
+   * service are missing, because nothing would answer there.
+   */
+  private Map<String, String> lambdaVariables() {
+    Map<String, String> variables = new HashMap<>();
+    String id = UUID.randomUUID().toString().replace("-", "");
+    variables.put("_HANDLER", settings.handler());
+    variables.put("LAMBDA_TASK_ROOT", directory.toString());
+    variables.put("AWS_LAMBDA_FUNCTION_NAME", name());
+    variables.put("AWS_LAMBDA_FUNCTION_VERSION", "$LATEST");
+    variables.put("AWS_LAMBDA_FUNCTION_MEMORY_SIZE", "128");
+    variables.put("AWS_LAMBDA_INITIALIZATION_TYPE", "on-demand");
+    variables.put("AWS_LAMBDA_LOG_GROUP_NAME", "/aws/lambda/" + name());
+    variables.put("AWS_LAMBDA_LOG_STREAM_NAME", id);
+    variables.put("AWS_XRAY_CONTEXT_MISSING", "LOG_ERROR");
+    variables.put(
+        "_X_AMZN_TRACE_ID",
+        "Root=1-%s-%s;Parent=%s;Sampled=0"
+            .formatted(id.substring(0, 8), id.substring(8), id.substring(16)));
+    // Many installations of Linux lack Lambda's locale.
+    variables.put(
+        "LANG", System.getProperty("os.name").equals("Linux") ? "C.UTF-8" : "en_US.UTF-8");
+    variables.put("TZ", ":UTC");
+    return variables;
   }
 
   @Override

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 @Internal
 public final class ReloadingFunction implements TriggerHandler, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ReloadingFunction.class);
-  private static final Pattern SOURCE_FILE = Pattern.compile("(?s).*\\.(py|[cm]?js)");
+  private static final Pattern SOURCE_FILE = Pattern.compile("(?s).*\\.(py|[cm]?[jt]s)");
   private static final Pattern FOREIGN_DIRECTORY =
       Pattern.compile("(?s)\\..*|node_modules|__pycache__|site-packages|cdk\\.out");
 
@@ -43,8 +43,8 @@ public final class ReloadingFunction implements TriggerHandler, AutoCloseable {
    * What to run.
    *
    * @param settings whose timeout does not include the start of a process
-   * @param variables added to this process's environment, from which the AWS profile and the
-   *     session token are removed first
+   * @param variables added to this process's environment, from which the AWS profile, the session
+   *     token and the locale are removed first
    */
   public record Definition(FunctionTarget.Settings settings, Map<String, String> variables) {}
 

@@ -1,17 +1,98 @@
 // Calls a Lambda handler for each request on a socket. FunctionProcess describes the protocol.
 
-const [address, file, name] = process.argv.slice(1);
+const fs = require('node:fs');
+const Module = require('node:module');
+const { connect } = require('node:net');
+const path = require('node:path');
+const { pathToFileURL } = require('node:url');
+const vm = require('node:vm');
+
+const [address, file, name] = process.argv.slice(2);
+const root = process.cwd();
 
 let onIdle;
 process.on('beforeExit', () => onIdle?.());
 
-async function load() {
-  const { pathToFileURL } = await import('node:url');
+/**
+ * Whether a file is the function's, and no package.json in the function's directory applies to it.
+ * On Lambda there is none above that directory.
+ * @param {string} source
+ */
+function hasNoPackage(source) {
+  if (!source.endsWith('.js') || !source.startsWith(root + path.sep)) return false;
+  for (let above = source; above !== root; ) {
+    above = path.dirname(above);
+    if (fs.existsSync(path.join(above, 'package.json'))) return false;
+  }
+  return true;
+}
+
+/** @param {string} source */
+function isCommonJs(source) {
+  try {
+    vm.compileFunction(fs.readFileSync(source, 'utf8').replace(/^#!/, '//'));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Bundles TypeScript into the socket's directory, and imports it. */
+async function importTypeScript() {
+  const own = Module.createRequire(file);
+  try {
+    own.resolve('esbuild');
+  } catch {
+    throw new Error('TypeScript needs esbuild; install it in the project, or compile the handler');
+  }
+  const esbuild = own('esbuild');
+  const outfile = path.join(path.dirname(address), 'handler.mjs');
+  await esbuild.build({
+    entryPoints: [file],
+    outfile,
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    target: `node${process.versions.node}`,
+    define: { 'import.meta.url': JSON.stringify(pathToFileURL(file).href) },
+    sourcemap: 'inline',
+    sourcesContent: false,
+    logLevel: 'silent',
+  });
+  await esbuild.stop?.();
+  // The bundle may contain CommonJS.
+  Object.assign(globalThis, { require: own, __filename: file, __dirname: path.dirname(file) });
+  process.setSourceMapsEnabled?.(true);
+  return import(pathToFileURL(outfile).href);
+}
+
+async function importJavaScript() {
+  const usual = require.extensions['.js'];
+  require.extensions['.js'] = (loaded, source) =>
+    hasNoPackage(source) && isCommonJs(source)
+      ? loaded._compile(fs.readFileSync(source, 'utf8'), source)
+      : usual(loaded, source);
+  if (hasNoPackage(file) && isCommonJs(file)) return { default: require(file) };
   const exported = await import(pathToFileURL(file).href);
-  const find = (root) => name.split('.').reduce((parent, member) => parent?.[member], root);
+  if (hasNoPackage(file)) {
+    console.error(
+      `warning: Lambda would read ${file} as CommonJS unless it is bundled;` +
+        ` name it .mjs, or put a package.json with "type": "module" into ${root}`,
+    );
+  }
+  return exported;
+}
+
+async function load() {
+  const exported = await (/\.[cm]?ts$/.test(file) ? importTypeScript() : importJavaScript());
+  const find = (top) => name.split('.').reduce((parent, member) => parent?.[member], top);
   // The exports of CommonJS are the default export.
   const handler = find(exported) ?? find(exported.default);
   if (typeof handler !== 'function') throw new TypeError(`${name} is not an exported function`);
+  const version = Number(/nodejs(\d+)/.exec(process.env.AWS_EXECUTION_ENV ?? '')?.[1]);
+  if (version >= 24 && handler.length > 2) {
+    console.error(`warning: ${name} takes a callback, which Lambda rejects from nodejs24.x on`);
+  }
   return handler;
 }
 
@@ -62,7 +143,6 @@ function failure(error) {
 async function main() {
   // Ctrl-C reaches the whole process group, but a delivery may still finish.
   process.on('SIGINT', () => {});
-  const { connect } = await import('node:net');
   const socket = connect(address).setEncoding('utf8');
   socket.on('close', () => process.exit());
   let handler;

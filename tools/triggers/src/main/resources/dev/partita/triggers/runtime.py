@@ -12,7 +12,8 @@ import sys
 import threading
 import time
 import traceback
-from typing import Any, Callable
+from importlib.machinery import ModuleSpec, PathFinder
+from typing import Any, Callable, Optional
 
 
 class Context:
@@ -34,15 +35,35 @@ class Context:
         return max(0, int((self._deadline - time.monotonic()) * 1000))
 
 
+class Neighbours:
+    """Finds the modules beside a handler in a subdirectory, with a warning: Lambda does not."""
+
+    def __init__(self, directory: str) -> None:
+        self._directory = directory
+
+    def find_spec(self, name: str, path: Any, target: Any = None) -> Optional[ModuleSpec]:
+        spec = PathFinder.find_spec(name, [self._directory]) if path is None else None
+        if spec is not None:
+            print(
+                f"warning: Lambda would fail to import {name}, because it searches only"
+                f" {os.getcwd()} and not {self._directory}",
+                file=sys.stderr,
+            )
+        return spec
+
+
 def load(file: str, name: str) -> Callable[[Any, Context], Any]:
-    """As on Lambda, src/app.py is the module src.app. Its neighbours can be imported too."""
+    """As on Lambda, src/app.py and src/app/__init__.py are the module src.app."""
     root = os.getcwd()
-    directory = os.path.dirname(file)
-    module = os.path.relpath(file, root)[: -len(".py")]
+    source = os.path.dirname(file) if file.endswith(os.sep + "__init__.py") else file[: -len(".py")]
+    if source == root:
+        source = file[: -len(".py")]
+    directory = os.path.dirname(source)
+    module = os.path.relpath(source, root)
     if "." in module:
         root, module = directory, os.path.basename(module)
     sys.path[:0] = [root]
-    sys.path.append(directory)
+    sys.meta_path.append(Neighbours(directory))
     handler: Callable[[Any, Context], Any] = getattr(
         importlib.import_module(module.replace(os.sep, ".")), name
     )
@@ -90,6 +111,11 @@ def main(address: str, file: str, name: str) -> None:
     reply("+")
     for line in connection.makefile("rb"):
         request = json.loads(line)
+        for record in request["event"]["Records"]:
+            # Lambda writes the time with an exponent, which Python reads as a float.
+            change = record.get("dynamodb", {})
+            if "ApproximateCreationDateTime" in change:
+                change["ApproximateCreationDateTime"] = float(change["ApproximateCreationDateTime"])
         try:
             returned = json.dumps(handler(request["event"], Context(request)), default=encode)
             result = "+" + (returned if request["result"] else "")

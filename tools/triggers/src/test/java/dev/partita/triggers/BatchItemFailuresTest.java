@@ -22,6 +22,7 @@ class BatchItemFailuresTest {
         " ",
         "null",
         "{}",
+        "[]",
         "{\"batchItemFailures\":[]}",
         "{\"batchItemFailures\":null}",
         "{\"statusCode\":200,\"body\":{\"batchItemFailures\":[{}]}}"
@@ -39,7 +40,7 @@ class BatchItemFailuresTest {
         "{\"batchItemFailures\":[\"1\"]}",
         "{\"batchItemFailures\":{}}",
         "done",
-        "[]",
+        "[{\"itemIdentifier\":\"1\"}]",
         "{\"batchItemFailures\":["
       })
   void everythingFailed(String answer) {

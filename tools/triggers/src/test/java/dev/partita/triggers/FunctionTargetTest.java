@@ -252,4 +252,75 @@ class FunctionTargetTest {
       assertEquals(new DeliveryOutcome.Delivered(), target.handle(Records.batch(1, 1)));
     }
   }
+
+  private DeliveryOutcome runInTemplate(String handler, Map<String, String> variables)
+      throws IOException, InterruptedException {
+    FunctionTarget.Settings settings =
+        new FunctionTarget.Settings(
+            handler, directory.resolve("code"), "eu-west-1", Duration.ofHours(1), true);
+    String record = "{\"dynamodb\":{\"ApproximateCreationDateTime\":1767225600}}";
+    try (FunctionTarget target =
+        FunctionTarget.start(new ReloadingFunction.Definition(settings, variables), out, out)) {
+      return target.handle(
+          new StreamBatch("arn", "shard", List.of(Records.record(1, Instant.EPOCH, record))));
+    }
+  }
+
+  private void awaitOutput(String text) throws InterruptedException {
+    while (!out.toString(StandardCharsets.UTF_8).contains(text)) {
+      Thread.sleep(10);
+    }
+  }
+
+  @Test
+  void aPythonPackageRunsInLambdasEnvironment() throws Exception {
+    write("code/src/neighbour.py", "");
+    write(
+        "code/src/index/__init__.py",
+        """
+        import os, sys, neighbour
+        def handler(event, context):
+            assert __name__ == "src.index" and sys.flags.utf8_mode
+            assert os.environ["TZ"] == ":UTC" and os.environ["CITY"] == "Zürich"
+            assert type(event["Records"][0]["dynamodb"]["ApproximateCreationDateTime"]) is float
+            return []
+        """);
+    assertEquals(
+        new DeliveryOutcome.Delivered(),
+        runInTemplate("src/index.handler", Map.of("CITY", "Zürich")));
+    awaitOutput("warning: Lambda would fail to import neighbour");
+  }
+
+  @Test
+  void onlyTheCodeDirectoryDecidesTheModuleType() throws Exception {
+    write("package.json", "{\"type\":\"module\"}");
+    write("code/part.js", "module.exports = (event, context, done) => done(null);");
+    write("code/bundle.js", "exports.handler = require('./part.js');");
+    write("code/modern.js", "export const handler = async () => { require('node:fs'); };");
+    assertEquals(
+        new DeliveryOutcome.Delivered(),
+        runInTemplate("bundle.handler", Map.of("AWS_EXECUTION_ENV", "AWS_Lambda_nodejs24.x")));
+    awaitOutput("handler takes a callback");
+    assertEquals(
+        new DeliveryOutcome.Failed("ReferenceError: require is not defined"),
+        runInTemplate("modern.handler", Map.of()));
+    awaitOutput("modern.js as CommonJS");
+  }
+
+  @Test
+  void typeScriptRunsThroughTheProjectsEsbuild() throws Exception {
+    write("code/app.ts", "export const handler = async (): Promise<void> => { throw 'bundled'; };");
+    String message =
+        assertThrows(IOException.class, () -> runInTemplate("app.handler", Map.of("NODE_PATH", "")))
+            .getMessage();
+    assertTrue(message.contains("TypeScript needs esbuild"), message);
+    write(
+        "node_modules/esbuild/index.js",
+        """
+        const fs = require('node:fs');
+        exports.build = async ({ entryPoints: [source], outfile }) =>
+          fs.writeFileSync(outfile, fs.readFileSync(source, 'utf8').replace(': Promise<void>', ''));
+        """);
+    assertEquals(new DeliveryOutcome.Failed("bundled"), runInTemplate("app.handler", Map.of()));
+  }
 }

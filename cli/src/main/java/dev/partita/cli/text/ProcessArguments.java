@@ -1,5 +1,6 @@
-package dev.partita.cli.sql;
+package dev.partita.cli.text;
 
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -13,21 +14,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers the values of {@code -c} that the JVM failed to decode. It decodes arguments in the
- * locale's encoding, which is ASCII in most containers, and replaces what does not fit.
+ * Recovers the arguments that the JVM failed to decode. It decodes them in the locale's encoding,
+ * which is ASCII in most containers, and replaces what does not fit.
  */
-final class ProcessArguments {
+@Internal
+public final class ProcessArguments {
   private static final char REPLACEMENT = 0xFFFD;
 
   private ProcessArguments() {}
 
   /**
-   * Decodes the damaged statements again, from the bytes of this process's command line.
+   * Decodes the damaged arguments again, from the bytes of this process's command line.
    *
    * @param encoding of the bytes; null for UTF-8
    * @throws IOException if that is impossible
    */
-  static List<String> recover(List<String> statements, @Nullable Charset encoding)
+  public static List<String> recover(List<String> statements, @Nullable Charset encoding)
       throws IOException {
     if (statements.stream().allMatch(text -> text.indexOf(REPLACEMENT) < 0)) {
       return statements;
@@ -58,22 +60,27 @@ final class ProcessArguments {
       String statement, Iterator<String> arguments, Charset locale, Charset encoding)
       throws IOException {
     while (arguments.hasNext()) {
-      String value = arguments.next().replaceFirst("^(--command=|-c=?)", "");
+      String whole = arguments.next();
+      // The value of partita sql's -c may be attached to the option.
+      String value =
+          statement.startsWith("-c") || statement.startsWith("--command=")
+              ? whole
+              : whole.replaceFirst("^(--command=|-c=?)", "");
       byte[] bytes = value.getBytes(StandardCharsets.ISO_8859_1);
       if (new String(bytes, locale).equals(statement)) {
         try {
           return encoding.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException invalid) {
           throw new IOException(
-              "the statement after -c is invalid %s; give its --encoding, such as windows-1252"
+              "an argument is invalid %s; convert it, or give partita sql its --encoding"
                   .formatted(encoding),
               invalid);
         }
       }
     }
     throw new IOException(
-        "the statement after -c has characters that were lost in the locale's encoding, "
+        "an argument has characters that were lost in the locale's encoding, "
             + locale
-            + "; pass it on standard input");
+            + "; try LC_ALL=C.UTF-8");
   }
 }

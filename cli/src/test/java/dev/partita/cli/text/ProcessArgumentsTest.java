@@ -1,4 +1,4 @@
-package dev.partita.cli.sql;
+package dev.partita.cli.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -26,5 +26,14 @@ class ProcessArgumentsTest {
     List<String> damaged = List.of(new String(bytes, UTF_8));
     assertThrows(IOException.class, () -> ProcessArguments.recover(damaged, bytes, UTF_8, UTF_8));
     assertEquals(List.of("Café"), ProcessArguments.recover(damaged, bytes, UTF_8, ISO_8859_1));
+  }
+
+  @Test
+  void anyArgumentIsRecovered() throws IOException {
+    List<String> words = List.of("--filter=Zürich", "-cü", "Köln");
+    List<String> damaged =
+        words.stream().map(one -> new String(one.getBytes(UTF_8), US_ASCII)).toList();
+    byte[] commandLine = ("java\0" + String.join("\0", words)).getBytes(UTF_8);
+    assertEquals(words, ProcessArguments.recover(damaged, commandLine, US_ASCII, UTF_8));
   }
 }
