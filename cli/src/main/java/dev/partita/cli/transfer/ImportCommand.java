@@ -77,7 +77,7 @@ public final class ImportCommand implements Callable<Integer> {
       description =
           "First creates the missing tables of this file: the output of describe-table, the input"
               + " or output of create-table, a CloudFormation, SAM or serverless template, the"
-              + " directory cdk.out, or a data model.")
+              + " directory cdk.out, a Terraform state or plan, or a data model.")
   private @Nullable Path schema;
 
   @Mixin private final TemplateOptions template = new TemplateOptions();

@@ -60,7 +60,7 @@ public final class InitDirectory {
   private static final int PARALLEL = 2;
   private static final Pattern FILE_NAME =
       Pattern.compile(
-          "(?i)(.+?)\\.(json|jsonl|ndjson|csv|tsv|ion|yaml|yml|template)(\\.gz|\\.zst)?");
+          "(?i)(.+?)\\.(json|jsonl|ndjson|csv|tsv|ion|yaml|yml|template|tfstate)(\\.gz|\\.zst)?");
 
   private final Map<String, TableSchema> schemas = new LinkedHashMap<>();
   private final Map<String, List<ItemSource>> items = new LinkedHashMap<>();
@@ -175,7 +175,7 @@ public final class InitDirectory {
       return false;
     }
     if (!name.group(2).equalsIgnoreCase("json")) {
-      return name.group(2).matches("(?i)yaml|yml|template");
+      return name.group(2).matches("(?i)yaml|yml|template|tfstate");
     }
     try (TextReader text = TextReader.open(entry, null)) {
       return SchemaFile.isTemplate(text.peek());

@@ -28,10 +28,13 @@ public final class SchemaFile {
       Pattern.compile(
           "(?m)^((resource|data|module|provider|variable)"
               + "( ++\"[^\"\\n]++\"){1,2}|terraform|locals) *+\\{"
-              + "|\"terraform_version\"\\s*+:|\"aws_dynamodb_table\"\\s*+:\\s*+[{\\[]");
+              + "|\"aws_dynamodb_table\"\\s*+:\\s*+[{\\[]");
   private static final String TERRAFORM_ADVICE =
-      "Terraform files are not read; run Terraform with the provider's dynamodb endpoint set to the"
-          + " server, then save the tables with partita export --schema";
+      "Terraform's configuration is not read; give only its state, or the output of terraform show"
+          + " -json for a plan";
+  private static final Pattern TERRAFORM_STATE = Pattern.compile("\"terraform_version\"\\s*+:");
+  private static final Pattern TERRAFORM_MEMBER =
+      Pattern.compile("\"(format_version|serial|resources)\"\\s*+:");
   private static final Pattern SERVERLESS =
       Pattern.compile("(?m)^(service|\\s*+\\{?\\s*+\"service\")\\s*+:");
 
@@ -79,22 +82,26 @@ public final class SchemaFile {
   /**
    * Whether this is a file of Terraform, by its name, that has no table.
    *
-   * @throws IOException if it may have one
+   * @throws IOException if it is configuration and may have one
    */
   public static boolean skipsTerraform(Path file) throws IOException {
     if (!file.toString().matches("(?is).*\\.(tf|tofu|tfstate)(\\.json)?")) {
       return false;
     }
     String text = TextReader.readAll(file, null, CHARS_MAX);
+    if (TERRAFORM_STATE.matcher(text).find()) {
+      return !text.contains("_dynamodb_");
+    }
     if (text.contains("aws_dynamodb_table") || text.contains("dynamodb-table")) {
       throw new IOException(file + ": " + TERRAFORM_ADVICE);
     }
     return true;
   }
 
-  /** Whether JSON that starts like this is a template of CloudFormation or SAM. */
+  /** Whether JSON that starts like this is a template, or a state or plan of Terraform. */
   public static boolean isTemplate(String start) {
-    return JSON_TEMPLATE.matcher(start).find();
+    return JSON_TEMPLATE.matcher(start).find()
+        || (TERRAFORM_STATE.matcher(start).find() && TERRAFORM_MEMBER.matcher(start).find());
   }
 
   /** Whether JSON that starts like this defines tables. */
@@ -194,7 +201,12 @@ public final class SchemaFile {
     // Each value follows one of these characters. YAML's nodes also keep their positions.
     long separators = text.chars().filter(c -> ",:-?[{\n".indexOf(c) >= 0).count();
     reserve.accept(8L * text.length() + 3L * References.NODE_BYTES * separators);
+    // A parser's message quotes the text, which then may be a secret.
+    boolean isSecret = TERRAFORM_STATE.matcher(text).find();
     if (!start.startsWith("{") && !start.startsWith("[")) {
+      if (isSecret && !SERVERLESS.matcher(text).find() && !text.contains("AWS::")) {
+        throw new IOException("Terraform's JSON must start with {; remove the text before it");
+      }
       return YamlDocuments.parse(text, isIncluded, reserve).stream()
           .filter(JsonTree::isThere)
           .toList();
@@ -210,13 +222,17 @@ public final class SchemaFile {
     } catch (JsonProcessingException invalid) {
       String line =
           invalid.getLocation() == null ? "" : "line " + invalid.getLocation().getLineNr() + ": ";
+      if (isSecret) {
+        throw new IOException(line + "invalid JSON");
+      }
       throw new IOException(line + "invalid JSON: " + JsonTree.reason(invalid), invalid);
     } catch (NumberFormatException invalid) {
       throw new IOException("a number is out of range", invalid);
     }
   }
 
-  private void add(JsonTree document) throws IOException {
+  private void add(JsonTree given) throws IOException {
+    JsonTree document = TerraformState.isOne(given) ? TerraformState.template(given, notes) : given;
     JsonTree table = document;
     for (String wrapper : List.of("Table", "TableDescription", "Properties")) {
       table = document.get(wrapper).isThere() ? document.get(wrapper) : table;
@@ -251,9 +267,9 @@ public final class SchemaFile {
     } else {
       throw new IOException(
           "not a schema; expected the output of describe-table, the input or output of"
-              + " create-table, a CloudFormation, SAM or serverless template, or a data model of"
-              + " NoSQL Workbench or the DynamoDB MCP server; for the CDK, use the template that"
-              + " cdk synth writes");
+              + " create-table, a CloudFormation, SAM or serverless template, a Terraform state"
+              + " or plan, or a data model of NoSQL Workbench or the DynamoDB MCP server; for the"
+              + " CDK, use the template that cdk synth writes");
     }
   }
 

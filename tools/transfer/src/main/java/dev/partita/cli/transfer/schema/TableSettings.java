@@ -131,7 +131,9 @@ final class TableSettings {
     String remedy = "give it a default in the template, or import with --parameter NAME=VALUE";
     if (reference.startsWith("file(")) {
       remedy = "it must exist, in YAML or JSON; otherwise use the output of serverless print";
-    } else if (reference.startsWith("AWS::")) {
+    } else if (reference.equals(TerraformState.UNKNOWN)) {
+      remedy = "give the state instead of the plan";
+    } else if (reference.matches("(AWS:|ssm|ssm-secure|secretsmanager):.*")) {
       remedy = "import with --parameter " + reference + "=VALUE";
     }
     if (setting.equals("TableName")) {
