@@ -31,6 +31,10 @@ import picocli.CommandLine;
 
 /** {@code partita start}: runs a server until it is stopped. */
 final class StartCommand {
+  /** Includes the default of --dynamodb-local, which the user has not chosen. */
+  private static final String AWS_REGION =
+      "(af|ap|ca|cn|eu|eusc|il|me|mx|sa|us)(-[a-z]+){1,2}-[1-9]|ddblocal";
+
   /** The delay that DynamoDB Local's -delayTransientStatuses sets. */
   private static final Duration TRANSITION_DELAY = Duration.ofSeconds(5);
 
@@ -76,6 +80,12 @@ final class StartCommand {
       report(reader.warnings());
       warnOfVariables();
       report(arguments.remarks());
+      if (!configuration.region().matches(AWS_REGION)) {
+        report(
+            "warning: the KCL cannot read streams in "
+                + configuration.region()
+                + ", which is not a region of AWS");
+      }
       if (configuration.get(Settings.SHARED_DB) && !configuration.get(Settings.DYNAMODB_LOCAL)) {
         report("-sharedDb ignored: one database serves all credentials and regions");
       }

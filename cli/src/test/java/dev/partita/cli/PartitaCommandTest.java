@@ -69,6 +69,14 @@ class PartitaCommandTest {
   }
 
   @Test
+  void warnsOfARegionThatAwsDoesNotHave() {
+    assertEquals(0, run("start", "--region", "us-gov-west-1"));
+    assertEquals("", err.toString());
+    assertEquals(0, run("start", "--region", "dc-east-1"));
+    assertTrue(err.toString().contains("the KCL cannot read streams in dc-east-1"), err.toString());
+  }
+
+  @Test
   void saysWhatItMeansToLetEveryWebPageIn() {
     assertEquals(0, run("start", "--cors", "https://app.example"));
     assertFalse(out.toString().contains("every web page"), out.toString());

@@ -43,7 +43,7 @@ final class SimulatedExports {
         // The last partition is empty.
         int from = Math.min(items.size(), file * items.size() / (FILES - 1));
         int to = Math.min(items.size(), (file + 1) * items.size() / (FILES - 1));
-        byte[] content = gzip(items.subList(from, to));
+        byte[] content = file == FILES - 1 ? new byte[0] : gzip(items.subList(from, to));
         String key = folder + "data/file" + file + ".json.gz";
         objects.put(bucket + key, content);
         manifest.append(

@@ -330,8 +330,11 @@ class SimulatedSourceTest {
     SimulatedAws aws = migration.aws;
     Runnable flip =
         () ->
-            aws.exports.objects.forEach(
-                (key, bytes) -> bytes[12] ^= (byte) (key.endsWith("file1.json.gz") ? 1 : 0));
+            aws.exports.objects.forEach((key, bytes) -> {
+              if (key.endsWith("file1.json.gz")) {
+                bytes[12] ^= 1;
+              }
+            });
     aws.at("DescribeExport", 1, flip);
     assertContains(exportOnce(migration).expect(1), "file1.json.gz does not match its checksum");
     aws.act(flip);

@@ -232,6 +232,10 @@ public final class ExportCopy {
       Permits permits,
       TableReader.Handler<byte[]> handler)
       throws IOException, InterruptedException {
+    // The file of an empty partition may lack even the header of gzip.
+    if (Files.size(local) == 0) {
+      return 0;
+    }
     try (InputStream compressed = Files.newInputStream(local);
         ExportLines lines = new ExportLines(new GZIPInputStream(compressed, 64 << 10))) {
       for (long items = 0; ; ) {
