@@ -133,7 +133,9 @@ final class Backlogs {
     for (ChangeConsumer consumer : ChangeConsumer.values()) {
       if (kind(consumer).equals(backlog.kind())) {
         return switch (consumer) {
-          case ARCHIVE -> "check the object store and the setting object-store on every node";
+          case ARCHIVE ->
+              "check the object store and the setting object-store on every node, or wait for the"
+                  + " first scan of a large table";
           case KINESIS -> "check the Kinesis streams, their capacity and kinesis-endpoint";
           case REPLICATION -> "see 'partita regions status'";
         };

@@ -69,9 +69,9 @@ class BacklogsTest {
         new ClusterVerdict(
             "degraded",
             List.of(),
-            "check the object store and the setting object-store on every node; read the logs of"
-                + " the nodes. To restart nodes meanwhile, check with --ignore-backlogs. Besides"
-                + " that: none"),
+            "check the object store and the setting object-store on every node, or wait for the"
+                + " first scan of a large table; read the logs of the nodes. To restart nodes"
+                + " meanwhile, check with --ignore-backlogs. Besides that: none"),
         Backlogs.judge(HEALTHY, backlogs));
 
     ClusterVerdict down = new ClusterVerdict("degraded", List.of("b is down"), "start b");
