@@ -18,15 +18,14 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class TableFootprint {
-  private static final long TABLE_BYTES = 8 << 10;
+  private static final long TABLE_BYTES = 6 << 10;
   private static final long PARTITION_BYTES = 2 << 10;
   private static final long INDEX_BYTES = 1 << 10;
-  private static final long INDEX_PARTITION_BYTES = 3 << 9;
 
   /** Each partition of an index has a mark for each partition of the table. */
   private static final long MARK_BYTES = 64;
 
-  private static final long STREAM_BYTES = 1 << 10;
+  private static final long STREAM_BYTES = 2 << 10;
 
   /** The empty sketches of a table or index; their keys have a budget of their own. */
   private static final long INSIGHTS_BYTES = 3 << 10;
@@ -63,7 +62,7 @@ public final class TableFootprint {
         long marks =
             Math.min(partitions, Capacities.Settings.PARTITIONS_MAX)
                 * Math.min(ofIndex, Capacities.Settings.PARTITIONS_MAX);
-        bytes += ofIndex * INDEX_PARTITION_BYTES + marks * MARK_BYTES;
+        bytes += ofIndex * PARTITION_BYTES + marks * MARK_BYTES;
       }
     }
     for (StreamDescriptor stream : table.derived().streams()) {

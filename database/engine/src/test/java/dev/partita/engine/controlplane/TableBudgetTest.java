@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class TableBudgetTest {
   /** Of a table on demand with a stream. */
-  private static final long TABLE_BYTES = 17 << 10;
+  private static final long TABLE_BYTES = 16 << 10;
 
   private static final long DELETED_BYTES = 9 << 10;
 
