@@ -113,6 +113,9 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     NodeBasics basics =
         NodeBasics.ofAccount(configuration, inArns, storage, clock, RandomSource.SYSTEM);
     Region region = Region.open(parts, basics, directory, /* home= */ null, address);
+    if (region.catalog().heapBytes() > 0 && heap.tables().isExceeded()) {
+      throw new AccountException(AccountException.Kind.LIMIT, heap.tables().explanation());
+    }
     Inheritance inheritance = extractInheritance(region);
     RegionServices services = new RegionServices(parts, region, sharing.share(parts, region));
     BalanceWiring.start(region);

@@ -88,6 +88,7 @@ final class Monitoring implements AutoCloseable {
 
   /** Begins to keep what {@code requests} and the meters of this node count. */
   static Monitoring start(
+      Parts parts,
       NodeBasics basics,
       TableCatalog catalog,
       Engine engine,
@@ -107,11 +108,18 @@ final class Monitoring implements AutoCloseable {
             flows.expirySweeper()::deletedItems,
             controlPlane::backfillProgress,
             history,
-            basics.scheduler());
+            basics.scheduler(),
+            parts.open(basics.heap().metrics().new Share()));
     recorder.start();
     Supplier<SeriesReader> readers = () -> new SeriesReader(catalog, history, recorder, clock);
     InsightRecorder insights =
-        new InsightRecorder(catalog, basics.capacities(), records, node, basics.scheduler());
+        new InsightRecorder(
+            catalog,
+            basics.capacities(),
+            records,
+            node,
+            basics.scheduler(),
+            parts.open(basics.heap().insights().new Share()));
     insights.start();
     Monitoring monitoring =
         new Monitoring(basics, catalog, records, readers, insights, engine.replicas());

@@ -94,9 +94,34 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return heapBytes / 8;
   }
 
+  /** The memory for tables with their indexes and partitions. */
+  long tableBytes() {
+    return heapBytes / 2;
+  }
+
+  /** The memory for deleted tables whose streams are still readable. */
+  long deletedTableBytes() {
+    return heapBytes / 8;
+  }
+
   /** The memory for the sampled keys of all partitions. */
   long sampleBytes() {
     return heapBytes / 32;
+  }
+
+  /** The memory for minutes of CloudWatch metrics that wait to be stored. */
+  long metricBytes() {
+    return heapBytes / 32;
+  }
+
+  /** The memory for the keys that Contributor Insights counts in a minute. */
+  long insightBytes() {
+    return heapBytes / 32;
+  }
+
+  /** The memory for parsed expressions. */
+  long expressionBytes() {
+    return heapBytes / 16;
   }
 
   /** The limits between nodes, for each of {@code regions} in this process. */

@@ -121,7 +121,8 @@ record Region(
                 new ControlPlaneSettings(
                     controls == null || !least.isZero() ? _ -> least : controls.transitions(),
                     configuration.timeToLiveInterval(),
-                    pace)));
+                    pace),
+                basics.heap().tables()));
     indexPropagation.start(groups.catalog(), groups.groups());
     if (configuration.cluster() != null) {
       controlPlane.startInCluster();
@@ -155,7 +156,8 @@ record Region(
         basics.clock(),
         basics.capacities(),
         basics.fatalErrorHandler(),
-        controls == null ? null : controls.requestFailures());
+        controls == null ? null : controls.requestFailures(),
+        basics.heap().parsedTexts());
   }
 
   String name() {

@@ -51,7 +51,8 @@ final class RegionServices {
     TableRequestPoints points =
         new TableRequestPoints(new RequestTables(catalog, engine, flows.streams()));
     this.monitoring =
-        parts.open(Monitoring.start(basics, catalog, engine, region.controlPlane(), flows, points));
+        parts.open(
+            Monitoring.start(parts, basics, catalog, engine, region.controlPlane(), flows, points));
     TableAccess access = tableAccess(region, shared.access());
     TableOwners owners =
         new TableOwners(

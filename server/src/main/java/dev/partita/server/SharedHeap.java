@@ -1,12 +1,24 @@
 package dev.partita.server;
 
 import dev.partita.base.Clock;
+import dev.partita.engine.ParsedTexts;
 import dev.partita.engine.capacity.SampleBudget;
+import dev.partita.engine.controlplane.TableBudget;
+import dev.partita.monitoring.metric.MetricBudget;
 
 /** The budgets that all regions and accounts of a process share; {@link NodeMemory} sizes them. */
-record SharedHeap(SampleBudget samples) {
+record SharedHeap(
+    TableBudget tables,
+    SampleBudget samples,
+    MetricBudget metrics,
+    MetricBudget insights,
+    ParsedTexts parsedTexts) {
   static SharedHeap of(NodeMemory memory, Clock clock) {
     return new SharedHeap(
-        new SampleBudget(memory.sampleBytes(), clock, Thread::startVirtualThread));
+        new TableBudget(memory.tableBytes(), memory.deletedTableBytes()),
+        new SampleBudget(memory.sampleBytes(), clock, Thread::startVirtualThread),
+        new MetricBudget(memory.metricBytes()),
+        new MetricBudget(memory.insightBytes()),
+        ParsedTexts.ofBytes(memory.expressionBytes()));
   }
 }
