@@ -290,6 +290,28 @@ class AccountsTest {
   }
 
   @Test
+  void theTablesOfAllAccountsShareTheHeap() {
+    String large =
+        """
+        'TableName': 'Large', 'KeySchema': [{'AttributeName': 'id', 'KeyType': 'HASH'}],
+        'AttributeDefinitions': [{'AttributeName': 'id', 'AttributeType': 'S'}],
+        'ProvisionedThroughput': {'ReadCapacityUnits': 1, 'WriteCapacityUnits': 999000}\
+        """;
+    String origin = server.fork(DEFAULT);
+    server.send(origin, "CreateTable", large).ok();
+    Response refused =
+        Stream.generate(() -> server.post("any", "accounts/fork?From=" + origin))
+            .filter(response -> response.status() != 200)
+            .findFirst()
+            .orElseThrow();
+    String remedy = "delete tables, or raise the setting";
+    assertRefused(409, remedy, refused);
+    assertRefused(400, remedy, server.send("210987654321", "CreateTable", large));
+    server.drop(origin);
+    server.send("210987654321", "CreateTable", large).ok();
+  }
+
+  @Test
   @Tag("slow")
   void backupsOfManyAccountsShareTheHeap() {
     Random random = new Random(1);
