@@ -6,7 +6,7 @@ import dev.partita.model.api.ApiResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the answer to a request; fails if there are two. */
-final class Answer implements ApiCallback {
+public final class Answer implements ApiCallback {
   private boolean isThere;
   private @Nullable ApiError error;
 

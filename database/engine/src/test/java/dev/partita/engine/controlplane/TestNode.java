@@ -17,6 +17,7 @@ import dev.partita.engine.group.ItemWrite;
 import dev.partita.engine.group.MemoryLog;
 import dev.partita.engine.group.MemoryStore;
 import dev.partita.engine.group.Outcome;
+import dev.partita.engine.group.OutcomeCallback;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.StoredItem;
@@ -307,12 +308,20 @@ final class TestNode implements AutoCloseable {
 
   /** Writes an item p=key, x=value, n=number. */
   Outcome put(String table, String key, String value, long number) {
+    return write(table, key, putOf(key, value, number));
+  }
+
+  /** Like {@link #put}, but does not wait for the outcome. */
+  void submitPut(String table, String key, String value, OutcomeCallback callback) {
+    submit(table, key, putOf(key, value, 0), callback);
+  }
+
+  private static ItemWrite putOf(String key, String value, long number) {
     Map<String, AttributeValue> attributes = new LinkedHashMap<>();
     attributes.put("p", new AttributeValue.StringValue(key));
     attributes.put("x", new AttributeValue.StringValue(value));
     attributes.put("n", new AttributeValue.NumberValue(DecimalNumber.of(number)));
-    Item item = Item.of(attributes);
-    return write(table, key, TestWrites.put(item));
+    return TestWrites.put(Item.of(attributes));
   }
 
   Outcome delete(String table, String key) {
@@ -320,12 +329,19 @@ final class TestNode implements AutoCloseable {
   }
 
   private Outcome write(String tableName, String partitionKey, ItemWrite write) {
+    List<Outcome> outcomes = new ArrayList<>();
+    submit(tableName, partitionKey, write, outcomes::add);
+    awaitStep(() -> !awaitsAnswers || !outcomes.isEmpty());
+    return outcomes.getFirst();
+  }
+
+  private void submit(
+      String tableName, String partitionKey, ItemWrite write, OutcomeCallback callback) {
     TableDescriptor table = table(tableName);
     byte[] key =
         ItemKeyFormat.encode(
             table.tableId(), partitionKey.getBytes(StandardCharsets.UTF_8), new byte[0]);
     PartitionPlacement placement = table.partitionMap().placement(key);
-    List<Outcome> outcomes = new ArrayList<>();
     group(placement)
         .submit(
             new GroupCommand.WriteItem(
@@ -335,9 +351,7 @@ final class TestNode implements AutoCloseable {
                 key,
                 write,
                 100,
-                outcomes::add));
-    awaitStep(() -> !awaitsAnswers || !outcomes.isEmpty());
-    return outcomes.getFirst();
+                callback));
   }
 
   ReplicationGroup group(PartitionPlacement placement) {
