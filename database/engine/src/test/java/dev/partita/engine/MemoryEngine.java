@@ -49,6 +49,10 @@ public final class MemoryEngine implements AutoCloseable {
   }
 
   public Engine engine(RequestRouter router) {
+    return engine(router, IDENTITY);
+  }
+
+  public Engine engine(RequestRouter router, ServerIdentity identity) {
     return new Engine(
         node.catalog(),
         router,
@@ -60,8 +64,8 @@ public final class MemoryEngine implements AutoCloseable {
             TransactionFaults.NONE,
             TransactionLimits.DEFAULT,
             node.clock),
-        new Streams(node.catalog(), node.groups(), IDENTITY, node.serviceClock, new byte[8]),
-        IDENTITY,
+        new Streams(node.catalog(), node.groups(), identity, node.serviceClock, new byte[8]),
+        identity,
         () -> "localhost:8000",
         node.scheduler,
         node.clock,

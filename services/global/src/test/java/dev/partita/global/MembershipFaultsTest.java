@@ -13,7 +13,9 @@ import dev.partita.engine.group.MemoryStore;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
+import dev.partita.engine.metadata.ReplicationRecord;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.router.ServerIdentity;
 import dev.partita.global.control.GlobalTableControl;
 import dev.partita.global.fake.FaultyLinks;
 import dev.partita.global.link.RegionLinks;
@@ -40,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,8 +51,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Two regions join a table and the last one leaves, while the members write, links fail and
- * replication restarts. {@code -Dpartita.seeds=N} runs N seeds.
+ * Regions join a table and the last one is deleted or disassociated, while the members write, links
+ * fail and replication restarts. {@code -Dpartita.seeds=N} runs N seeds.
  */
 @Tag("slow")
 class MembershipFaultsTest {
@@ -65,7 +68,9 @@ class MembershipFaultsTest {
     /** The source reports a new replica as filled without waiting for its scan. */
     FILLED_AT_ONCE,
     /** A replica leaves without waiting for the delivery of its writes. */
-    DELIVERED_AT_ONCE
+    DELIVERED_AT_ONCE,
+    /** A restart loses the stop point of a disassociation, so a later one is chosen. */
+    STOP_FORGOTTEN
   }
 
   private final List<Region> regions = new ArrayList<>();
@@ -78,15 +83,26 @@ class MembershipFaultsTest {
     for (int seed = 1; seed <= SEEDS; seed++) {
       assertEquals(Optional.empty(), run(seed, Defect.NONE), "seed " + seed);
       assertTrue(network.faults() > 0, "no link has failed");
+      assertEquals(Optional.empty(), runDisassociation(seed, Defect.NONE), "seed " + seed);
     }
   }
 
   @ParameterizedTest
   @CsvSource({"FILLED_AT_ONCE, a new replica lacks", "DELIVERED_AT_ONCE, a departure loses"})
   void aPlantedDefectIsFound(Defect defect, String symptom) {
+    assertFound(seed -> run(seed, defect), symptom);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DELIVERED_AT_ONCE, a disassociation loses", "STOP_FORGOTTEN, a later write"})
+  void aPlantedDefectOfDisassociationIsFound(Defect defect, String symptom) {
+    assertFound(seed -> runDisassociation(seed, defect), symptom);
+  }
+
+  private static void assertFound(IntFunction<Optional<String>> run, String symptom) {
     String found =
         IntStream.rangeClosed(1, 25)
-            .mapToObj(seed -> run(seed, defect))
+            .mapToObj(run)
             .flatMap(Optional::stream)
             .findFirst()
             .orElse("not found");
@@ -112,12 +128,27 @@ class MembershipFaultsTest {
 
   /** Returns the first violation. */
   private Optional<String> run(int seed, Defect defect) {
+    start(seed, defect);
+    return join(1).or(() -> join(2)).or(this::leave);
+  }
+
+  private Optional<String> runDisassociation(int seed, Defect defect) {
+    start(seed, defect);
+    regions.getFirst().change("UpdateTable", creation(regions.get(1)));
+    await(regions.get(1)::serves);
+    return disassociate(regions.get(1), regions.getFirst());
+  }
+
+  private void start(int seed, Defect defect) {
     stop();
     random = new Random(seed * 0x9E3779B97F4A7C15L);
     network = new FaultyLinks(NAMES, random.nextLong());
     NAMES.forEach(name -> regions.add(new Region(network.of(name), defect)));
     regions.getFirst().node.create("orders", 2, DerivedData.NONE);
-    return join(1).or(() -> join(2)).or(this::leave);
+  }
+
+  private static String creation(Region joiner) {
+    return ",'ReplicaUpdates':[{'Create':{'RegionName':'" + joiner.links.region() + "'}}]";
   }
 
   /** When a new replica first serves items, it has every write that preceded the request. */
@@ -126,8 +157,7 @@ class MembershipFaultsTest {
     Region joiner = regions.get(place);
     writeBacklog(members);
     Set<String> earlier = Set.copyOf(acknowledged);
-    String create = ",'ReplicaUpdates':[{'Create':{'RegionName':'" + joiner.links.region() + "'}}]";
-    any(members).change("UpdateTable", create);
+    any(members).change("UpdateTable", creation(joiner));
     disturbUntil(joiner::serves, members);
     return joiner.missing(earlier).map(keys -> "a new replica lacks " + keys);
   }
@@ -144,6 +174,31 @@ class MembershipFaultsTest {
         .flatMap(survivor -> survivor.missing(own).stream())
         .findFirst()
         .map(keys -> "a departure loses " + keys);
+  }
+
+  /** The survivor gets the writes that preceded the request, and none that follow its response. */
+  private Optional<String> disassociate(Region leaver, Region survivor) {
+    // Waits for the end of the first scan, because scans ignore the stop point.
+    await(() -> leaver.replication.isDelivered(leaver.table().tableId(), 1));
+    writeBacklog(List.of(leaver));
+    Set<String> earlier = Set.copyOf(leaver.written);
+    leaver.written.clear();
+    leaver.change("UpdateTable", ",'DisassociationProtectionEnabled':false");
+    String request =
+        ",'ReplicaUpdates':[{'Disassociate':{'RegionName':'%s',".formatted(leaver.links.region())
+            + "'DisassociationMode':'WAIT_FOR_REPLICATION'}}]";
+    // A lost message fails the request, even if the disassociation has begun.
+    await(() -> leaver.send("UpdateTable", request).status() == 200 || leaver.hasStopped());
+    leaver.write("");
+    if (leaver.defect == Defect.STOP_FORGOTTEN) {
+      leaver.forgetStop();
+    }
+    disturbUntil(() -> leaver.table().replication() == null, List.of(leaver));
+    Set<String> leaked = new TreeSet<>(leaver.written);
+    survivor.missing(leaver.written).ifPresent(keys -> keys.forEach(leaked::remove));
+    return leaked.isEmpty()
+        ? survivor.missing(earlier).map(keys -> "a disassociation loses " + keys)
+        : Optional.of("a later write was delivered: " + leaked);
   }
 
   private void writeBacklog(List<Region> writers) {
@@ -196,8 +251,8 @@ class MembershipFaultsTest {
     final MemoryEngine memory = new MemoryEngine(node, TransitionDelay.NONE);
     final RegionLinks links;
     final Set<String> written = new TreeSet<>();
-    private final Engine engine = memory.engine();
-    private final JsonProtocol protocol = new JsonProtocol(engine, engine.operations(), true);
+    private final Engine engine;
+    private final JsonProtocol protocol;
     private final Defect defect;
     private Replication replication;
     private GlobalTableControl control;
@@ -205,6 +260,8 @@ class MembershipFaultsTest {
     Region(RegionLinks links, Defect defect) {
       this.links = links;
       this.defect = defect;
+      engine = memory.engine(node.router(), new ServerIdentity(links.region(), "000000000000"));
+      protocol = new JsonProtocol(engine, engine.operations(), true);
       assertDoesNotThrow(() -> node.catalog().useFormat(Formats.CURRENT.newest()));
       memory.controlPlane.startInCluster();
       start();
@@ -229,6 +286,19 @@ class MembershipFaultsTest {
     boolean serves() {
       TableDescriptor table = table();
       return table != null && table.servesItems();
+    }
+
+    boolean hasStopped() {
+      ReplicationRecord record = table().replication();
+      return record == null || record.stop() != 0;
+    }
+
+    void forgetStop() {
+      stop();
+      ReplicationRecord own = table().replication();
+      var forgotten = new ReplicationRecord(own.global(), own.ownNumber(), false, false, 0);
+      node.change(table(), table().derived().withReplication(forgotten));
+      start();
     }
 
     boolean isAtRest() {
