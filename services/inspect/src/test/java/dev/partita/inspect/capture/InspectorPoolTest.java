@@ -11,7 +11,12 @@ class InspectorPoolTest {
   void atMost256ReportsWait() {
     InspectorPool pool = new InspectorPool(64 << 20);
     Semaphore ended = new Semaphore(0);
-    pool.reports.execute(ended::acquireUninterruptibly);
+    Semaphore started = new Semaphore(0);
+    pool.reports.execute(() -> {
+      started.release();
+      ended.acquireUninterruptibly();
+    });
+    started.acquireUninterruptibly();
     try {
       for (int report = 0; report < 256; report++) {
         pool.reports.execute(() -> {});
