@@ -103,7 +103,7 @@
     <test.parallelism>2</test.parallelism>
     <!-- With "concurrent", unmarked classes overlap too. -->
     <test.class-mode>same_thread</test.class-mode>
-    <test.tags>!slow</test.tags>
+    <test.tags>!slow &amp; !long</test.tags>
     <!-- Whether the servers of black-box tests share a class data archive, which takes a minute to build. -->
     <test.class-archive>true</test.class-archive>
     <!-- Except in the long tier, tests end before the optimizing compiler pays off. -->
