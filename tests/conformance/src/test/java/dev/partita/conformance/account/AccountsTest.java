@@ -306,9 +306,9 @@ class AccountsTest {
             .orElseThrow();
     String remedy = "delete tables, or raise the setting";
     assertRefused(409, remedy, refused);
-    assertRefused(400, remedy, server.send("210987654321", "CreateTable", large));
+    assertRefused(400, remedy, server.send("310987654321", "CreateTable", large));
     server.drop(origin);
-    server.send("210987654321", "CreateTable", large).ok();
+    server.send("310987654321", "CreateTable", large).ok();
   }
 
   @Test
