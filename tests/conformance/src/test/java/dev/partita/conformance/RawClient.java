@@ -148,13 +148,29 @@ public final class RawClient implements AutoCloseable {
   /** Sends any request. */
   Answer send(HttpRequest request) {
     try {
-      HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> response = exchange(request);
       return new Answer(response.statusCode(), response.headers(), response.body());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(interrupted);
+    }
+  }
+
+  /** Retries once if the client's own pool has consumed the response (see JDK-8357639). */
+  private HttpResponse<byte[]> exchange(HttpRequest request)
+      throws IOException, InterruptedException {
+    try {
+      return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    } catch (IOException failed) {
+      for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+        if ("Unexpected cleanup triggered for non pooled connection".equals(cause.getMessage())) {
+          System.err.println("repeating a request whose response the JDK has lost: " + request);
+          return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+        }
+      }
+      throw failed;
     }
   }
 
