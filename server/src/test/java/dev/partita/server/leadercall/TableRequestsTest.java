@@ -148,10 +148,14 @@ class TableRequestsTest {
     assertGet(400, "executed");
   }
 
-  /** Those of most operations, of DescribeContinuousBackups and of ExecuteTransaction. */
+  /** Of most operations, DescribeTimeToLive, DescribeContinuousBackups and ExecuteTransaction. */
   static List<ApiError> errorsOfMissingTables() {
     return List.of(
         MISSING,
+        new ApiError(
+            ErrorType.VALIDATION,
+            "Cannot describe time to live while table is in CREATING state:"
+                + " Current table state is CREATING"),
         new ApiError(ErrorType.TABLE_NOT_FOUND, "missing"),
         cancelled(CancellationReasonCode.RESOURCE_NOT_FOUND));
   }

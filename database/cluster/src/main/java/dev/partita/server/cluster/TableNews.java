@@ -8,6 +8,7 @@ import dev.partita.engine.leadercall.LeaderCall;
 import dev.partita.engine.leadercall.LeaderRequest;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.operation.table.DescribeTimeToLive;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiRequest;
@@ -115,10 +116,11 @@ public final class TableNews implements Database {
         });
   }
 
-  /** Operations report a missing table in three ways, and have then had no effect. */
+  /** Operations report a missing or unfinished table in these ways, and have had no effect. */
   private static boolean mayLackTable(ApiError error) {
     return error.type() == ErrorType.RESOURCE_NOT_FOUND
         || error.type() == ErrorType.TABLE_NOT_FOUND
+        || DescribeTimeToLive.isWrongStatus(error)
         || error.cancellationReasons().stream()
             .anyMatch(reason -> reason.code() == CancellationReasonCode.RESOURCE_NOT_FOUND);
   }

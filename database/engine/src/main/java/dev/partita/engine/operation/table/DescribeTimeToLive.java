@@ -1,11 +1,14 @@
 package dev.partita.engine.operation.table;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
+import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
+import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.model.member.Slot;
@@ -14,10 +17,18 @@ import dev.partita.model.member.StructureBinding;
 
 /** DescribeTimeToLive. Once it is off, the attribute's name is gone, as on AWS. */
 public final class DescribeTimeToLive implements Operation<String> {
+  private static final String WRONG_STATUS = "Cannot describe time to live while table is in ";
+
   private final RequestRouter router;
 
   public DescribeTimeToLive(RequestRouter router) {
     this.router = router;
+  }
+
+  /** Whether this operation has rejected a table that is being created or deleted. */
+  @Internal
+  public static boolean isWrongStatus(ApiError error) {
+    return error.type() == ErrorType.VALIDATION && error.message().startsWith(WRONG_STATUS);
   }
 
   @Override
@@ -37,7 +48,7 @@ public final class DescribeTimeToLive implements Operation<String> {
     switch (table.status()) {
       case CREATING, DELETING ->
           throw ApiException.validation(
-              "Cannot describe time to live while table is in "
+              WRONG_STATUS
                   + table.status()
                   + " state: Current table state is "
                   + table.status());
