@@ -48,10 +48,7 @@ public final class DescribeTimeToLive implements Operation<String> {
     switch (table.status()) {
       case CREATING, DELETING ->
           throw ApiException.validation(
-              WRONG_STATUS
-                  + table.status()
-                  + " state: Current table state is "
-                  + table.status());
+              WRONG_STATUS + table.status() + " state: Current table state is " + table.status());
       case ACTIVE, UPDATING, INACCESSIBLE_ENCRYPTION_CREDENTIALS, ARCHIVING, ARCHIVED -> {}
     }
     TimeToLive timeToLive = table.derived().timeToLive();
