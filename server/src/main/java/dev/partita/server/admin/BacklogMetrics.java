@@ -2,7 +2,6 @@ package dev.partita.server.admin;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,7 +22,7 @@ final class BacklogMetrics {
     Map<String, List<Map.Entry<String, Long>>> oldest = new TreeMap<>();
     for (ChangeConsumer consumer : ChangeConsumer.values()) {
       oldest.put(
-          consumer.name().toLowerCase(Locale.ROOT),
+          consumer.label(),
           agesMillis.apply(consumer).entrySet().stream()
               .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
               .limit(TABLES_MAX)

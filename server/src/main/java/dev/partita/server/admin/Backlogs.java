@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -62,11 +61,7 @@ final class Backlogs {
             .map(Map.Entry::getKey)
             .toList();
     return new Backlog(
-        kind(consumer), oldest.getValue(), oldest.getKey(), stalled.size(), first(stalled));
-  }
-
-  private static String kind(ChangeConsumer consumer) {
-    return consumer.name().toLowerCase(Locale.ROOT);
+        consumer.label(), oldest.getValue(), oldest.getKey(), stalled.size(), first(stalled));
   }
 
   private static List<String> first(List<String> names) {
@@ -131,7 +126,7 @@ final class Backlogs {
   /** A newer node may report other kinds. */
   private static String remedy(Backlog backlog) {
     for (ChangeConsumer consumer : ChangeConsumer.values()) {
-      if (kind(consumer).equals(backlog.kind())) {
+      if (consumer.label().equals(backlog.kind())) {
         return switch (consumer) {
           case ARCHIVE ->
               "check the object store and the setting object-store on every node, or wait for the"

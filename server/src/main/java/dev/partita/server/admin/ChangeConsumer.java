@@ -4,6 +4,7 @@ import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archiver.Archiver;
 import dev.partita.backup.kinesis.KinesisDestinations;
 import dev.partita.engine.metadata.ReplicationRecord;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,6 +19,11 @@ enum ChangeConsumer {
 
   ChangeConsumer(Set<String> subscriptionKinds) {
     this.subscriptionKinds = subscriptionKinds;
+  }
+
+  /** Its name in the metrics and in the status. */
+  String label() {
+    return name().toLowerCase(Locale.ROOT);
   }
 
   /**
