@@ -111,17 +111,21 @@ public final class LogCheck {
   }
 
   private void readSegments(long acknowledged) throws IOException {
+    long required = record.exists() ? Math.max(acknowledged, stored.getIndex()) : Long.MAX_VALUE;
+    boolean hasEnded = false;
     for (Segment segment : Segment.list(directory)) {
       long expected = last.getIndex() + 1;
-      if (record.exists()
-          && !kept.isEmpty()
-          && segment.first() > expected
-          && expected > Math.max(acknowledged, stored.getIndex())) {
-        // A power failure kept this unacknowledged segment, but lost an earlier one.
+      // A gap or overlap among unacknowledged entries: a power failure kept only some of the
+      // changes to the directory.
+      hasEnded |=
+          !kept.isEmpty()
+              && segment.first() != expected
+              && Math.min(segment.first(), expected) > required;
+      if (hasEnded) {
         obsolete.add(new Segment.Extent(segment, -1, 0));
         continue;
       }
-      Segment.Extent extent = segment.read(this::visit);
+      Segment.Extent extent = segment.read(this::visit, required);
       if (extent.lastIndex() < segment.first()) {
         obsolete.add(extent);
         continue;
@@ -219,7 +223,7 @@ public final class LogCheck {
         file.force(true);
       }
     }
-    if (segment.isOpen() && extent.lastIndex() < last.getIndex()) {
+    if (extent.lastIndex() < (segment.isOpen() ? last.getIndex() : segment.last())) {
       segment.close(extent.lastIndex());
     }
   }

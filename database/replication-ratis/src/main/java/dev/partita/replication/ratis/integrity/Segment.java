@@ -50,15 +50,27 @@ public record Segment(Path path, long first, long last) {
   }
 
   /**
-   * Reads all entries. An interrupted write at the end of an open segment is skipped.
+   * Reads all entries. An interrupted write at the end of an open segment is skipped. So is
+   * whatever follows the last entry in a closed segment's name: Ratis truncates the file without
+   * forcing it, so a power failure can keep the new name with the old length.
    *
    * @throws DamagedFileException after the entries that precede the damage
    */
   public Extent read(Consumer<LogEntryProto> entries) throws IOException {
+    return read(entries, last);
+  }
+
+  /**
+   * Also accepts a closed segment that was truncated but not yet renamed.
+   *
+   * @param requiredIndex the last entry that no truncation can have removed
+   */
+  Extent read(Consumer<LogEntryProto> entries, long requiredIndex) throws IOException {
     if (Files.size(path) > BYTES_MAX) {
       throw damaged(BYTES_MAX, "too large for a log segment");
     }
-    SegmentRecords records = new SegmentRecords(Files.readAllBytes(path));
+    byte[] file = Files.readAllBytes(path);
+    SegmentRecords records = new SegmentRecords(file);
     long next = first;
     for (ByteBuffer body = records.next(); body != null; body = records.next()) {
       LogEntryProto entry = LogEntryProto.parseFrom(body);
@@ -66,9 +78,13 @@ public record Segment(Path path, long first, long last) {
         throw damaged(records.position(), "found entry " + entry.getIndex() + ", expected " + next);
       }
       entries.accept(entry);
-      next++;
+      if (next++ == last) {
+        return new Extent(this, last, records.position());
+      }
     }
-    if (records.isRestDamaged() || (!isOpen() && next - 1 != last)) {
+    boolean isTruncated =
+        records.position() == file.length && next > Math.max(first, requiredIndex);
+    if (records.isRestDamaged() || !(isOpen() || isTruncated)) {
       throw damaged(records.position(), "log entry " + next + " is corrupt or missing");
     }
     return new Extent(this, next - 1, records.position());
