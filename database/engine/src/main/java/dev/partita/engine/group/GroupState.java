@@ -9,7 +9,9 @@ import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.format.KeyRange;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupState {
   private final Map<PartitionId, PartitionState> partitions = new ConcurrentHashMap<>();
+
+  /** The partitions of each table, so that installing one does not visit those of all tables. */
+  private final Map<Integer, List<PartitionId>> byTable = new ConcurrentHashMap<>();
+
   private final Capacities capacities;
   final TransactionState transactions = new TransactionState();
   final MoveState moves = new MoveState();
@@ -42,8 +48,7 @@ final class GroupState {
         GroupKeys.allDescriptors(),
         (_, value) -> {
           PartitionDescriptor descriptor = PartitionDescriptor.decode(value);
-          state.partitions.put(
-              descriptor.id(),
+          state.put(
               new PartitionState(
                   descriptor,
                   PartitionCounters.ZERO,
@@ -142,12 +147,14 @@ final class GroupState {
     if (present != null) {
       return present.descriptor.range().isEmpty();
     }
-    for (PartitionState other : partitions.values()) {
-      if (other.descriptor.succeeds(partition.id(), partition.range())) {
-        return true;
-      }
-    }
-    return false;
+    return ofTable(partition).anyMatch(other -> other.succeeds(partition.id(), partition.range()));
+  }
+
+  private Stream<PartitionDescriptor> ofTable(PartitionDescriptor partition) {
+    return byTable.getOrDefault(partition.tableId(), List.of()).stream()
+        .map(partitions::get)
+        .filter(Objects::nonNull)
+        .map(state -> state.descriptor);
   }
 
   List<PartitionDescriptor> descriptors() {
@@ -156,7 +163,7 @@ final class GroupState {
 
   /** Whether another partition has marks of expiry under the same id. */
   boolean hasSiblingMarks(PartitionDescriptor partition) {
-    return Stream.concat(descriptors().stream(), moves.unserved())
+    return Stream.concat(ofTable(partition), moves.unserved())
         .anyMatch(sibling ->
             sibling.expiryMarks().equals(partition.expiryMarks())
                 && !sibling.id().equals(partition.id())
@@ -173,11 +180,9 @@ final class GroupState {
 
   /** Whether another partition of the same table holds keys and is replicated. */
   boolean hasReplicatedSibling(PartitionDescriptor partition) {
-    return partitions.values().stream()
-        .map(other -> other.descriptor)
+    return ofTable(partition)
         .anyMatch(sibling ->
-            sibling.tableId() == partition.tableId()
-                && !sibling.id().equals(partition.id())
+            !sibling.id().equals(partition.id())
                 && !sibling.range().isEmpty()
                 && sibling.schema().isReplicated());
   }
@@ -201,16 +206,29 @@ final class GroupState {
         installed.indexBacklogBytes.set(present.indexBacklogBytes.get());
       }
     }
-    partitions.put(descriptor.id(), installed);
+    put(installed);
     if (descriptor.range().isEmpty()) {
       capacities.forgetPartition(descriptor.id().value()); // Others have replaced it.
     }
     return installed;
   }
 
+  private void put(PartitionState partition) {
+    PartitionId id = partition.descriptor.id();
+    if (partitions.put(id, partition) == null) {
+      byTable
+          .computeIfAbsent(partition.descriptor.tableId(), _ -> new CopyOnWriteArrayList<>())
+          .add(id);
+    }
+  }
+
   void remove(PartitionId id) {
     moves.sessions.remove(id);
-    partitions.remove(id);
+    PartitionState removed = partitions.remove(id);
+    if (removed != null) {
+      byTable.computeIfPresent(
+          removed.descriptor.tableId(), (_, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
+    }
     capacities.forgetPartition(id.value());
   }
 }
