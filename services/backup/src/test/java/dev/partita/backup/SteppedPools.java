@@ -7,7 +7,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /** Runs the steps of all pools on the test's thread, by a time that the test advances. */
-final class SteppedPools implements Pools, Scheduler {
+public final class SteppedPools implements Pools, Scheduler {
   private record Due(long millis, long number, Runnable step) {}
 
   private final Queue<Due> queue =
@@ -30,12 +30,12 @@ final class SteppedPools implements Pools, Scheduler {
     queue.add(new Due(nowMillis + delayMillis, scheduled++, step));
   }
 
-  synchronized long scheduledSteps() {
+  public synchronized long scheduledSteps() {
     return scheduled;
   }
 
   /** Lets time pass, and runs the steps that are due. */
-  void advance(long millis) {
+  public void advance(long millis) {
     synchronized (this) {
       nowMillis += millis;
     }

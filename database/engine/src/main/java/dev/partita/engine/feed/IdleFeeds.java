@@ -59,15 +59,27 @@ public final class IdleFeeds {
 
   /** Closes time in the groups of these ends, and then compares their partitions with them. */
   public Survey survey(Collection<FeedEnd> ends) throws InterruptedIOException {
-    Map<ReplicationGroupId, List<PartitionId>> partitions =
-        PartitionPlacement.byGroup(
-            ends.stream().flatMap(end -> end.cursors().keySet().stream()).toList());
+    Map<ReplicationGroupId, List<PartitionId>> partitions = new HashMap<>(partitions(ends));
     Map<ReplicationGroupId, Long> closed = close(partitions.keySet());
+    partitions.keySet().retainAll(closed.keySet());
+    return new Survey(closed.values().stream().min(Long::compare).orElse(0L), compare(partitions));
+  }
+
+  /** Compares without closing time, so it writes no log entry. The result tests these ends. */
+  public Predicate<FeedEnd> findUnchanged(Collection<FeedEnd> ends) throws InterruptedIOException {
+    return compare(partitions(ends));
+  }
+
+  private static Map<ReplicationGroupId, List<PartitionId>> partitions(Collection<FeedEnd> ends) {
+    return PartitionPlacement.byGroup(
+        ends.stream().flatMap(end -> end.cursors().keySet().stream()).toList());
+  }
+
+  private Predicate<FeedEnd> compare(Map<ReplicationGroupId, List<PartitionId>> partitions)
+      throws InterruptedIOException {
     List<CompletableFuture<Map<PartitionId, PartitionFigures>>> reads = new ArrayList<>();
     partitions.forEach((group, ids) -> {
-      for (int from = 0;
-          from < ids.size() && closed.containsKey(group);
-          from += PARTITIONS_PER_READ) {
+      for (int from = 0; from < ids.size(); from += PARTITIONS_PER_READ) {
         List<PartitionId> some =
             ids.subList(from, Math.min(ids.size(), from + PARTITIONS_PER_READ));
         reads.add(groups.figures(Map.of(group, some), /* consistent= */ true));
@@ -81,8 +93,7 @@ public final class IdleFeeds {
         figures.putAll(found);
       }
     }
-    return new Survey(
-        closed.values().stream().min(Long::compare).orElse(0L), end -> isIdle(end, figures));
+    return end -> isIdle(end, figures);
   }
 
   /** The closed times of the groups that agree with the clock. */

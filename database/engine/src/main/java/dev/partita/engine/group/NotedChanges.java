@@ -13,7 +13,8 @@ record NotedChanges(Set<PartitionId> changed, Set<IntConsumer> watchers, ChangeL
   public void recorded(PartitionDescriptor partition) {
     changed.add(partition.id());
     next.recorded(partition);
-    if (partition.schema().isReplicated()) {
+    if (partition.schema().isReplicated()
+        || !partition.schema().changes().subscriptions().isEmpty()) {
       watchers.forEach(watcher -> watcher.accept(partition.tableId()));
     }
   }

@@ -462,7 +462,7 @@ public final class ReplicationGroup implements Group {
     return CompletableFuture.completedFuture(reads.versions(partition, range, bytesMax));
   }
 
-  /** Its elements get the ids of replicated tables that change here. They must not block. */
+  /** Its elements get the ids of tables with subscribers that change here. They must not block. */
   public Set<IntConsumer> watchers() {
     return parts.watchers();
   }

@@ -10,6 +10,7 @@ import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.ChangeReader;
 import dev.partita.engine.feed.FeedBrokenException;
+import dev.partita.engine.feed.FeedEnd;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.TableStatus;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,10 @@ final class Delivery implements Workers.Step {
   private final TableFeed feed;
   private final int tableId;
   private final String id;
+
+  /** Whether the task may sleep until a change after an end wakes it. */
+  private final Predicate<FeedEnd> maySleep;
+
   private @Nullable ChangeReader reader;
 
   /** The changes after the reader's position that need no delivery; at most a page of them. */
@@ -70,7 +76,9 @@ final class Delivery implements Workers.Step {
       EngineAccess engine,
       TableFeed feed,
       int tableId,
-      String id) {
+      String id,
+      Predicate<FeedEnd> maySleep) {
+    this.maySleep = maySleep;
     this.destinations = destinations;
     this.engine = engine;
     this.feed = feed;
@@ -140,7 +148,7 @@ final class Delivery implements Workers.Step {
       current = open(destination);
     }
     if (current.isAtEnd()) {
-      return endRound(table, destination);
+      return endRound(table, destination, current.end());
     }
     foundChanges = true;
     long delay;
@@ -162,14 +170,20 @@ final class Delivery implements Workers.Step {
     return destination.status() == Status.DISABLING || table.status() == TableStatus.DELETING;
   }
 
-  private long endRound(TableDescriptor table, Destination destination) throws IOException {
+  private long endRound(TableDescriptor table, Destination destination, FeedEnd end)
+      throws IOException {
     if (isReportedAsBehind) {
       isReportedAsBehind = false;
       LOGGER.info("Kinesis has accepted the delayed changes of table {}", table.name());
     }
-    return lastPass
-        ? end(table, destination, Status.DISABLED, null)
-        : foundChanges ? BUSY_MILLIS : IDLE_MILLIS;
+    if (lastPass) {
+      return end(table, destination, Status.DISABLED, null);
+    }
+    if (foundChanges) {
+      return BUSY_MILLIS;
+    }
+    // The reader may have seen a later descriptor than this step, such as one that disables it.
+    return end.tableVersion() == table.version() && maySleep.test(end) ? Workers.IDLE : IDLE_MILLIS;
   }
 
   private long send(ChangeReader current, TableDescriptor table, Destination destination)

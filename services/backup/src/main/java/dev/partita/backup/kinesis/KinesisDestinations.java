@@ -2,6 +2,7 @@ package dev.partita.backup.kinesis;
 
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupService;
+import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.base.Internal;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -27,6 +28,7 @@ public final class KinesisDestinations implements AutoCloseable {
   private final @Nullable URI endpoint;
   private final String region;
   private final DeliveryLimits limits;
+  private final IdleDeliveries idle = new IdleDeliveries();
   private final LongAdder gaps = new LongAdder();
   private final LongAdder skipped = new LongAdder();
   private final LongAdder failures = new LongAdder();
@@ -71,14 +73,30 @@ public final class KinesisDestinations implements AutoCloseable {
   /** The same for as long as this node owns the table. */
   public void follow(
       BackupService service, TableDescriptor table, Workers workers, TableOwnership ownership) {
+    follow(service.engine(), table, workers, ownership);
+  }
+
+  void follow(
+      EngineAccess engine, TableDescriptor table, Workers workers, TableOwnership ownership) {
     Destination destination = Destination.of(table.derived().subscriptions());
     if (destination != null) {
       String id = destination.id();
+      String key = "kinesis " + table.name() + " " + id;
       workers.ensure(
-          "kinesis " + table.name() + " " + id,
+          key,
           ownership,
-          () -> new Delivery(this, service.engine(), ownership.feed(table), table.tableId(), id));
+          () -> {
+            IdleDeliveries.Sleeper sleeper = new IdleDeliveries.Sleeper(workers, key, ownership);
+            return new Delivery(
+                this,
+                engine,
+                ownership.feed(table),
+                table.tableId(),
+                id,
+                end -> idle.watch(engine, sleeper, end));
+          });
     }
+    idle.check(table);
   }
 
   /** Loads the SDK once, which would otherwise delay a takeover by seconds. Does not block. */

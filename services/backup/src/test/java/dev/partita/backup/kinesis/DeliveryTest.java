@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.backup.SteppedPools;
 import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.Workers;
 import dev.partita.backup.kinesis.Destination.Status;
 import dev.partita.engine.Engine;
 import dev.partita.engine.MemoryEngine;
@@ -18,6 +20,7 @@ import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.system.SystemTable;
+import dev.partita.engine.task.Ownership;
 import dev.partita.model.AttributeValue.NumberValue;
 import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.DecimalNumber;
@@ -101,7 +104,8 @@ class DeliveryTest {
   }
 
   private Delivery delivery(TableDescriptor table) {
-    return new Delivery(destinations, engine, engine.feed(table), table.tableId(), "id");
+    return new Delivery(
+        destinations, engine, engine.feed(table), table.tableId(), "id", _ -> false);
   }
 
   private void start(TableDescriptor table) {
@@ -200,6 +204,46 @@ class DeliveryTest {
     runUntil(() -> kinesis.accepted("healthy").size() == 20 * Batch.RECORDS_MAX);
     // Taking turns with all failing tables would need 400.
     assertTrue(requests.get() <= 60, requests + " requests for 20 batches");
+  }
+
+  /** Follows a table as its owner does, on stepped threads. */
+  private void follow(TableDescriptor table, Workers workers) {
+    destinations.follow(engine, table, workers, engine.leaderOwnsAll().find(table.name()));
+  }
+
+  private long stepsIn(SteppedPools pools, int seconds) {
+    long before = pools.scheduledSteps();
+    for (int tick = 0; tick < 10 * seconds; tick++) {
+      node.clock.advance(Duration.ofMillis(100));
+      pools.advance(100);
+    }
+    return pools.scheduledSteps() - before;
+  }
+
+  @Test
+  void idleTablesTakeNoStepsAndAreWokenByChanges() {
+    SteppedPools pools = new SteppedPools();
+    Workers workers = new Workers("subscriber", 1, Ownership.LOCAL, pools);
+    List<TableDescriptor> tables = upTo(200).stream().map(index -> create("t" + index, 2)).toList();
+    follow(tables.getFirst(), workers);
+    stepsIn(pools, 1);
+    long few = stepsIn(pools, 10);
+    tables.forEach(table -> follow(table, workers));
+    stepsIn(pools, 1);
+    long many = stepsIn(pools, 10);
+    assertTrue(many <= few, many + " steps for all tables, " + few + " for one");
+
+    put(tables.get(7), 0, 0, "");
+    pools.advance(0);
+    assertEquals(List.of(0), kinesis.accepted("t7"));
+
+    // As in a group that another node leads.
+    node.groups().all().forEach(group -> group.watchers().clear());
+    put(tables.get(8), 0, 0, "");
+    pools.advance(0);
+    assertEquals(List.of(), kinesis.accepted("t8"));
+    stepsIn(pools, 1);
+    assertEquals(List.of(0), kinesis.accepted("t8"));
   }
 
   @Test
