@@ -21,6 +21,7 @@ import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.MigrationRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
+import dev.partita.cli.bench.TablesCommand;
 import dev.partita.cli.bench.VectorsCommand;
 import dev.partita.cli.bench.YcsbCommand;
 import dev.partita.cli.options.AdminClient;
@@ -190,6 +191,7 @@ final class BenchCommand implements Callable<Integer> {
           .addSubcommand(new AccountRatesCommand(surroundings))
           .addSubcommand(new MigrationRatesCommand(surroundings))
           .addSubcommand(new VectorsCommand(surroundings))
+          .addSubcommand(new TablesCommand(surroundings))
           .addSubcommand(new RestoreRatesCommand())
           .addSubcommand(new EncryptionRatesCommand());
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.jar.Attributes;
@@ -39,6 +40,8 @@ final class Installation {
       Files.createDirectories(target.getParent());
       Files.copy(DISTRIBUTION.resolve(launcher), target);
     }
+    Files.setPosixFilePermissions(
+        directory.resolve("bin/partita"), PosixFilePermissions.fromString("rwxr-xr-x"));
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath());
@@ -55,6 +58,10 @@ final class Installation {
         .collect(Collectors.joining(" "));
   }
 
+  Path launcher() {
+    return directory.resolve("bin/partita");
+  }
+
   /**
    * The command that starts a server on a free port.
    *
@@ -63,7 +70,7 @@ final class Installation {
   ProcessBuilder start(int openFilesMax, List<String> options) {
     String script = "ulimit -n " + openFilesMax + " && exec sh \"$0\" start --port 0 \"$@\"";
     ProcessBuilder command = new ProcessBuilder("sh", "-c", script);
-    command.command().add(directory.resolve("bin/partita").toString());
+    command.command().add(launcher().toString());
     command.command().addAll(options);
     command.environment().keySet().removeIf(name -> name.startsWith("PARTITA_"));
     command.environment().put("PARTITA_JAVA_HOME", System.getProperty("java.home"));

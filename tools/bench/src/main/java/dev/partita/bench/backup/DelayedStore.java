@@ -1,28 +1,16 @@
 package dev.partita.bench.backup;
 
-import io.netty.bootstrap.ServerBootstrap;
+import static dev.partita.bench.harness.SimulatedService.response;
+
+import dev.partita.base.Internal;
+import dev.partita.bench.harness.SimulatedService;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,16 +27,12 @@ import org.jspecify.annotations.Nullable;
  * the requests that archives need. It checks no signatures.
  */
 public final class DelayedStore implements AutoCloseable {
-  private static final int BODY_BYTES_MAX = 16 << 20;
   private static final int PAGE_KEYS = 1_000;
 
   private record Stored(Path file, int bytes) {}
 
   private final Path directory;
-  private final Duration latency;
-  private final MultiThreadIoEventLoopGroup loop =
-      new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-  private final Channel listener;
+  private final SimulatedService service;
 
   /** Used only by the event loop. */
   private final NavigableMap<String, Stored> objects = new TreeMap<>();
@@ -57,50 +40,18 @@ public final class DelayedStore implements AutoCloseable {
   /** Listens on a free port, and keeps the objects as files in {@code directory}. */
   public DelayedStore(Path directory, Duration latency) {
     this.directory = directory;
-    this.latency = latency;
-    this.listener =
-        new ServerBootstrap()
-            .group(loop)
-            .channel(NioServerSocketChannel.class)
-            .childHandler(
-                new ChannelInitializer<SocketChannel>() {
-                  @Override
-                  protected void initChannel(SocketChannel channel) {
-                    channel
-                        .pipeline()
-                        .addLast(
-                            new HttpServerCodec(),
-                            new HttpObjectAggregator(BODY_BYTES_MAX),
-                            new Requests());
-                  }
-                })
-            .bind("127.0.0.1", 0)
-            .syncUninterruptibly()
-            .channel();
+    this.service = new SimulatedService(this::respond);
+    service.setLatency(latency);
   }
 
   public URI endpoint() {
-    return URI.create(
-        "http://127.0.0.1:" + ((InetSocketAddress) listener.localAddress()).getPort());
+    return service.endpoint();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the connection.
-  private final class Requests extends SimpleChannelInboundHandler<FullHttpRequest> {
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-      context
-          .executor()
-          .schedule(writing(context, respond(request)), latency.toNanos(), TimeUnit.NANOSECONDS);
-    }
-
-    private Runnable writing(ChannelHandlerContext context, FullHttpResponse response) {
-      return () -> context.writeAndFlush(response);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      context.close();
-    }
+  /** Controls the latency and the availability, and counts requests. */
+  @Internal
+  public SimulatedService service() {
+    return service;
   }
 
   private FullHttpResponse respond(FullHttpRequest request) {
@@ -184,16 +135,8 @@ public final class DelayedStore implements AutoCloseable {
     return response(status, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static FullHttpResponse response(int status, byte[] body) {
-    FullHttpResponse response =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));
-    response.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
-    return response;
-  }
-
   @Override
   public void close() {
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+    service.close();
   }
 }

@@ -3,6 +3,7 @@ package dev.partita.bench.compare;
 import dev.partita.base.Clock;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.ThreadTimes;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

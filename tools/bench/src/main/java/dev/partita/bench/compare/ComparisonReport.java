@@ -5,6 +5,7 @@ import static dev.partita.bench.harness.ReportTables.table;
 
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.harness.Sample;
+import dev.partita.bench.harness.ThreadTimes;
 import dev.partita.client.JsonTree;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.partita.bench.compare;
 
 import dev.partita.bench.BenchmarkReport;
+import dev.partita.bench.harness.ThreadTimes;
 import java.util.List;
 
 /**

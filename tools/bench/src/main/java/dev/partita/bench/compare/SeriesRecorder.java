@@ -2,6 +2,7 @@ package dev.partita.bench.compare;
 
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.Operation;
+import dev.partita.bench.harness.ThreadTimes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

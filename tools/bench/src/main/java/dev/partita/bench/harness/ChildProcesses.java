@@ -184,7 +184,8 @@ public final class ChildProcesses implements AutoCloseable {
     }
   }
 
-  private static String endOfLog(Child node) throws IOException {
+  /** The last lines of a process's output. */
+  public static String endOfLog(Child node) throws IOException {
     List<String> lines = Files.readAllLines(node.log, ISO_8859_1);
     return String.join(
         "\n", lines.subList(Math.max(0, lines.size() - LOG_LINES_SHOWN), lines.size()));

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.bench.harness.ChildProcesses;
 import dev.partita.bench.harness.DelayProxy;
 import dev.partita.bench.harness.Ports;
+import dev.partita.bench.harness.ProcessUse;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;

@@ -11,6 +11,7 @@ import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
 import dev.partita.bench.backup.BackupCalls;
 import dev.partita.bench.harness.Items;
+import dev.partita.bench.harness.ProcessUse;
 import dev.partita.bench.harness.ServerPages;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;

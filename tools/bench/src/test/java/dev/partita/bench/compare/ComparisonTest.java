@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.Clock;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.RecordingServer;
+import dev.partita.bench.harness.ThreadTimes;
 import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import dev.partita.base.Clock;
 import dev.partita.bench.Call;
 import dev.partita.bench.RecordingServer;
 import dev.partita.bench.harness.Items;
+import dev.partita.bench.harness.ProcessUse;
 import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

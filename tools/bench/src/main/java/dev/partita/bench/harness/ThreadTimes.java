@@ -1,4 +1,4 @@
-package dev.partita.bench.compare;
+package dev.partita.bench.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** What the threads of some processes have used, from Linux's scheduler. Empty elsewhere. */
-final class ThreadTimes {
+public final class ThreadTimes {
   private static final Pattern DUMPED_THREAD = Pattern.compile("(?m)^\"(.*)\" .*\\bnid=(\\d+) ");
 
   /** Ratis starts the names of its threads with the node, the group and the follower. */
@@ -27,14 +27,14 @@ final class ThreadTimes {
    *
    * @param runs how often it got a processor
    */
-  record Use(String name, long cpuNanos, long runs) {
+  public record Use(String name, long cpuNanos, long runs) {
     Use plus(Use other, int sign) {
       return new Use(name, cpuNanos + sign * other.cpuNanos, runs + sign * other.runs);
     }
   }
 
   /** Reads the counters now. */
-  static ThreadTimes of(List<ProcessHandle> processes) {
+  public static ThreadTimes of(List<ProcessHandle> processes) {
     ThreadTimes times = new ThreadTimes();
     for (ProcessHandle process : processes) {
       File[] tasks = Path.of("/proc", Long.toString(process.pid()), "task").toFile().listFiles();
@@ -57,7 +57,7 @@ final class ThreadTimes {
   }
 
   /** Adds what was used between two readings. */
-  void add(ThreadTimes before, ThreadTimes after) {
+  public void add(ThreadTimes before, ThreadTimes after) {
     after.threads.forEach((id, use) -> {
       Use earlier = before.threads.get(id);
       threads.merge(id, earlier == null ? use : use.plus(earlier, -1), (a, b) -> a.plus(b, 1));
@@ -65,7 +65,7 @@ final class ThreadTimes {
   }
 
   /** Sums threads whose names differ only in numbers. {@code names} replace the kernel's. */
-  List<Use> byKind(Map<Long, String> names) {
+  public List<Use> byKind(Map<Long, String> names) {
     Map<String, Use> kinds = new TreeMap<>();
     threads.forEach((id, use) -> {
       String kind = kind(names.getOrDefault(id, use.name));
@@ -74,12 +74,12 @@ final class ThreadTimes {
     return kinds.values().stream().sorted((a, b) -> Long.compare(b.cpuNanos, a.cpuNanos)).toList();
   }
 
-  static String kind(String name) {
+  public static String kind(String name) {
     return OWNER.matcher(name).replaceFirst("").replaceAll("[-#\\d]+$", "");
   }
 
   /** The full names of the threads of JVMs, which the kernel truncates; none without jcmd. */
-  static Map<Long, String> javaNames(List<ProcessHandle> processes)
+  public static Map<Long, String> javaNames(List<ProcessHandle> processes)
       throws IOException, InterruptedException {
     Map<Long, String> names = new HashMap<>();
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");

@@ -1,4 +1,4 @@
-package dev.partita.bench.latency;
+package dev.partita.bench.harness;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,29 +6,29 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** What a server's process has used. Bytes are NaN on systems without Linux's /proc. */
-record ProcessUse(ProcessHandle process) {
+public record ProcessUse(ProcessHandle process) {
   private static final Duration REST_STEP = Duration.ofMillis(300);
   private static final int REST_STEPS_MAX = 2_000;
   private static final int REST_STEP_BYTES_MAX = 128 << 10;
 
-  Duration cpuTime() {
+  public Duration cpuTime() {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  double diskBytesRead() {
+  public double diskBytesRead() {
     return counter("io", "read_bytes:");
   }
 
   /** Includes what the page cache served. */
-  double fileBytesRead() {
+  public double fileBytesRead() {
     return counter("io", "rchar:");
   }
 
-  double diskBytesWritten() {
+  public double diskBytesWritten() {
     return counter("io", "write_bytes:");
   }
 
-  double residentBytes() {
+  public double residentBytes() {
     return counter("status", "VmRSS:") * 1024;
   }
 
@@ -50,7 +50,7 @@ record ProcessUse(ProcessHandle process) {
    *
    * @return false if that did not happen within ten minutes
    */
-  boolean awaitRest() throws InterruptedException {
+  public boolean awaitRest() throws InterruptedException {
     for (int step = 0; step < REST_STEPS_MAX; step++) {
       Duration before = cpuTime();
       double written = diskBytesWritten();
