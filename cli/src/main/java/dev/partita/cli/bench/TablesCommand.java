@@ -52,7 +52,7 @@ public final class TablesCommand extends BenchSubcommand {
       description = "Of idle, lag, status (needs three nodes), backup and outage. By default all.")
   private List<String> rows = List.of();
 
-  @Option(names = "--duration", paramLabel = "SECONDS", description = "Of idle and lag.")
+  @Option(names = "--duration", paramLabel = "SECONDS", description = "Of idle; lag takes half.")
   private double durationSeconds = 60;
 
   @Option(names = "--port", paramLabel = "N", description = "The first of 6 loopback ports.")

@@ -49,7 +49,7 @@ public final class TablesBenchmark {
    * The sizes of a run.
    *
    * @param port the first of two for each node of a cluster
-   * @param duration of each measurement of idleness and lag
+   * @param duration of each measurement of idleness; those of the lag take half as long
    */
   public record Settings(
       String launcher,
@@ -140,8 +140,8 @@ public final class TablesBenchmark {
     if (!settings.rows.contains(Row.IDLE)) {
       return;
     }
-    // Trims and merges follow the last writes.
-    Thread.sleep(settings.duration.dividedBy(4));
+    // Trims, merges and metrics follow the last writes for a little more than a minute.
+    Thread.sleep(settings.duration.multipliedBy(5).dividedBy(4));
     Usage usage = deployment.usage(settings.duration);
     double minutes = settings.duration.toMillis() / 60e3;
     note("idle: fsyncs a minute", usage.fsyncs() / minutes);
@@ -157,7 +157,8 @@ public final class TablesBenchmark {
     }
     deployment.store.setLatency(STORE_LATENCY);
     long start = clock.monotonicNanos();
-    long intervals = Math.ceilDiv(settings.duration.toMillis(), WRITE_INTERVAL.toMillis());
+    Duration duration = settings.duration.dividedBy(2);
+    long intervals = Math.ceilDiv(duration.toMillis(), WRITE_INTERVAL.toMillis());
     DoubleStream.Builder lags = DoubleStream.builder();
     List<Deployment.Action> actions =
         List.of(
@@ -173,7 +174,7 @@ public final class TablesBenchmark {
               do {
                 Thread.sleep(SAMPLE_INTERVAL);
                 lags.add(largestLag(written));
-              } while (clock.monotonicNanos() - start < settings.duration.toNanos());
+              } while (clock.monotonicNanos() - start < duration.toNanos());
             });
     Tables.forEach(0, actions.size(), action -> actions.get(action).run());
     Sample sample = new Sample(lags.build());
