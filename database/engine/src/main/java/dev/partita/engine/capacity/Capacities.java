@@ -1,6 +1,7 @@
 package dev.partita.engine.capacity;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.model.api.BillingMode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +33,7 @@ public final class Capacities {
   private final Map<Integer, ResourceMeter> resources = new ConcurrentHashMap<>();
 
   private final Map<Long, PartitionMeter> partitions = new ConcurrentHashMap<>();
+  private final RecentPartitions recent = new RecentPartitions();
 
   /**
    * What holds for all tables.
@@ -116,15 +118,19 @@ public final class Capacities {
   /** The meter of a partition of a table or global index. */
   public PartitionMeter partition(int tableId, long partition) {
     PartitionMeter present = partitions.get(partition);
-    return present != null ? present : partitions.computeIfAbsent(partition, _ -> create(tableId));
+    return present != null
+        ? present
+        : partitions.computeIfAbsent(partition, _ -> create(tableId, partition));
   }
 
-  private PartitionMeter create(int tableId) {
+  private PartitionMeter create(int tableId, long partition) {
     ResourceMeter resource = resource(tableId);
     PartitionMeter created =
         new PartitionMeter(
             clock,
             tableId,
+            partition,
+            recent,
             resource,
             samples,
             settings.partitionReadUnits(),
@@ -149,12 +155,12 @@ public final class Capacities {
   public List<Blocked> blockedWrites() {
     long now = clock.monotonicNanos();
     List<Blocked> blocked = new ArrayList<>();
-    partitions.forEach((id, partition) -> {
+    for (PartitionMeter partition : recent.meters()) {
       long forNanos = partition.writesBlockedForNanos(now);
       if (forNanos > 0 && partition.resource().isEnforced()) {
-        blocked.add(new Blocked(partition.tableId(), id, forNanos));
+        blocked.add(new Blocked(partition.tableId(), partition.id(), forNanos));
       }
-    });
+    }
     return blocked;
   }
 
@@ -169,6 +175,7 @@ public final class Capacities {
     PartitionMeter gone = partitions.remove(partition);
     if (gone != null) {
       gone.resource().remove(gone);
+      recent.remove(gone);
     }
   }
 
@@ -176,11 +183,18 @@ public final class Capacities {
   public void retain(IntPredicate exists) {
     resources.keySet().removeIf(id -> !exists.test(id));
     partitions.values().removeIf(partition -> !exists.test(partition.tableId()));
+    recent.meters().stream().filter(meter -> !exists.test(meter.tableId())).forEach(recent::remove);
   }
 
   /** The partitions that were used here, by id. */
   public Map<Long, PartitionMeter> partitions() {
     return Collections.unmodifiableMap(partitions);
+  }
+
+  /** Those of the partitions that were used lately. */
+  @Internal
+  public RecentPartitions recent() {
+    return recent;
   }
 
   /** All tables and global indexes that have a meter. */

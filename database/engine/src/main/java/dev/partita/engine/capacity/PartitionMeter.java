@@ -1,6 +1,7 @@
 package dev.partita.engine.capacity;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.engine.capacity.AccessSamples.Sample;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.capacity.Throttle.Limit;
@@ -46,6 +47,8 @@ public final class PartitionMeter {
 
   private final Clock clock;
   private final int tableId;
+  private final long id;
+  private final RecentPartitions recent;
   private final ResourceMeter resource;
   private final TokenBucket reads;
   private final TokenBucket writes;
@@ -57,6 +60,9 @@ public final class PartitionMeter {
   /** Until then another node, which leads the partition, refuses writes. */
   private volatile long refusedElsewhereUntilNanos;
 
+  /** Belongs to {@link RecentPartitions}. */
+  volatile boolean isTouched;
+
   private final int depth;
   private volatile @Nullable Halves halves;
 
@@ -66,16 +72,20 @@ public final class PartitionMeter {
   PartitionMeter(
       Clock clock,
       int tableId,
+      long id,
+      RecentPartitions recent,
       ResourceMeter resource,
       SampleBudget sampleBudget,
       double readUnitsMax,
       double writeUnitsMax) {
-    this(clock, tableId, resource, sampleBudget, readUnitsMax, writeUnitsMax, 0);
+    this(clock, tableId, id, recent, resource, sampleBudget, readUnitsMax, writeUnitsMax, 0);
   }
 
   private PartitionMeter(
       Clock clock,
       int tableId,
+      long id,
+      RecentPartitions recent,
       ResourceMeter resource,
       SampleBudget sampleBudget,
       double readUnitsMax,
@@ -85,6 +95,8 @@ public final class PartitionMeter {
     long now = clock.monotonicNanos();
     this.clock = clock;
     this.tableId = tableId;
+    this.id = id;
+    this.recent = recent;
     this.resource = resource;
     this.reads = new TokenBucket(readUnitsMax, BURST_SECONDS, now);
     this.writes = new TokenBucket(writeUnitsMax, BURST_SECONDS, now);
@@ -96,6 +108,12 @@ public final class PartitionMeter {
   /** Names the table or global index in storage keys. */
   public int tableId() {
     return tableId;
+  }
+
+  /** The id of the partition. */
+  @Internal
+  public long id() {
+    return id;
   }
 
   ResourceMeter resource() {
@@ -145,6 +163,8 @@ public final class PartitionMeter {
     return new PartitionMeter(
         clock,
         tableId,
+        id,
+        recent,
         resource,
         sampleBudget,
         reads.unitsPerSecond(),
@@ -238,6 +258,7 @@ public final class PartitionMeter {
     Limit limit = resource.isEnforced() ? exceeded(access, nowNanos) : null;
     if (limit != null) {
       counter(access).refused(limit);
+      recent.touch(this);
     }
     return limit;
   }
@@ -306,6 +327,7 @@ public final class PartitionMeter {
 
   private void chargeBackfill(double units, double ofPartition, long nowNanos) {
     resource.countBackfill(units);
+    recent.touch(this);
     take(Access.WRITE, units, ofPartition, nowNanos);
   }
 
@@ -314,6 +336,7 @@ public final class PartitionMeter {
     PartitionMeter part = isEnforced ? this : part(key);
     Limit passed = isEnforced ? null : part.exceeded(access, nowNanos);
     count(access, units, key, passed, nowNanos);
+    recent.touch(this);
     if (part != this) {
       part.count(access, units, key, passed, nowNanos);
     }

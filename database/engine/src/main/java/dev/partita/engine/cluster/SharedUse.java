@@ -5,6 +5,7 @@ import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.Capacities.Blocked;
+import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.capacity.ResourceMeter;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.membership.ClusterNode;
@@ -61,9 +62,11 @@ public final class SharedUse {
 
   private void share() {
     List<Used> used = new ArrayList<>();
-    capacities
-        .resources()
-        .forEach((tableId, meter) -> {
+    capacities.recent().meters().stream()
+        .map(PartitionMeter::tableId)
+        .distinct()
+        .forEach(tableId -> {
+          ResourceMeter meter = capacities.resource(tableId);
           double reads = meter.drainTaken(Access.READ);
           double writes = meter.drainTaken(Access.WRITE);
           if (reads > 0 || writes > 0) {

@@ -10,8 +10,8 @@ import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.BillingMode;
-import java.util.IdentityHashMap;
-import java.util.Objects;
+import java.util.Map;
+import java.util.WeakHashMap;
 
 /**
  * Splits partitions that are near their limit for a while, and those of on-demand tables that could
@@ -40,7 +40,7 @@ public final class HeatWatch {
   private final Scheduler scheduler;
 
   /** Used by the looks only, as the field below. */
-  private IdentityHashMap<PartitionMeter, Seen> seen = new IdentityHashMap<>();
+  private final Map<PartitionMeter, Seen> seen = new WeakHashMap<>();
 
   private long lookedNanos;
 
@@ -93,18 +93,15 @@ public final class HeatWatch {
     long now = capacities.nanos();
     double seconds = (now - lookedNanos) / NANOS_PER_SECOND;
     lookedNanos = now;
-    IdentityHashMap<PartitionMeter, Seen> next = new IdentityHashMap<>();
-    capacities
-        .partitions()
-        .forEach((id, meter) ->
-            meter
-                .parts()
-                .forEach(part -> {
-                  Seen last = Objects.requireNonNullElseGet(seen.get(part), Seen::new);
-                  next.put(part, last);
-                  look(id, part, last, seconds);
-                }));
-    seen = next;
+    for (PartitionMeter meter : capacities.recent().meters()) {
+      if (meter.equals(capacities.find(meter.id()))) {
+        meter
+            .parts()
+            .forEach(part ->
+                look(meter.id(), part, seen.computeIfAbsent(part, _ -> new Seen()), seconds));
+      }
+    }
+    capacities.recent().tick();
     capacities.samples().expire();
     scheduler.schedule(this::look, LOOK_MILLIS);
   }
@@ -145,8 +142,14 @@ public final class HeatWatch {
     byte[] cut = table == null ? null : meter.cut(keepsCollections);
     if (cut != null && meter.isEnforced()) {
       splitter.split(meter.tableId(), new PartitionId(id), cut);
-    } else if (cut != null && seen.size() - capacities.partitions().size() < ASSUMED_SPLITS_MAX) {
+    } else if (cut != null && assumedSplits() < ASSUMED_SPLITS_MAX) {
       meter.assumeSplit(cut);
     }
+  }
+
+  private long assumedSplits() {
+    return capacities.partitions().values().stream()
+        .mapToLong(meter -> meter.parts().count() - 1)
+        .sum();
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.PartitionMeter;
+import dev.partita.engine.capacity.RecentPartitions;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.capacity.Throttle.Limit;
 import dev.partita.engine.group.PartitionId;
@@ -99,6 +100,21 @@ class HeatWatchTest {
       node.scheduler.advance(Duration.ofSeconds(3));
     }
     assertEquals(List.of(), split);
+  }
+
+  @Test
+  void anIdlePartitionIsSkippedUntilItsNextUse() {
+    Capacities capacities = watched(true);
+    write(capacities, 100, 5, 4);
+    node.scheduler.advance(Duration.ofSeconds(RecentPartitions.TICKS_MIN - 1));
+    assertEquals(1, capacities.recent().meters().size());
+    node.scheduler.advance(Duration.ofSeconds(RecentPartitions.TICKS_MIN + 2));
+    assertEquals(0, capacities.recent().meters().size());
+
+    write(capacities, 30, 5, 4);
+    assertEquals(List.of(), split, "the earlier load does not count again");
+    write(capacities, 12, 5);
+    assertEquals(List.of(partition), split);
   }
 
   @Test

@@ -6,10 +6,11 @@ import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.metadata.TableCatalog;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Records once a second what the partitions on this node have done. Thread-safe. */
@@ -28,12 +29,17 @@ public final class HeatRecorder {
   /** A longer gap between two looks is a step of the clock, or a machine that slept. */
   private static final long GAP_SECONDS_MAX = 10;
 
+  /** How often idle partitions are checked for having been removed. */
+  private static final int LOOKS_PER_FULL_CHECK = 60;
+
   private final TableCatalog catalog;
   private final Capacities capacities;
   private final Clock clock;
   private final Scheduler scheduler;
   private final HeatHistory history;
   private final IdentityHashMap<PartitionMeter, WatchedPartition> watched = new IdentityHashMap<>();
+  private List<PartitionMeter> lastRecent = List.of();
+  private long looks;
   private long lookedSecond;
   private long lookedNanos;
 
@@ -101,21 +107,23 @@ public final class HeatRecorder {
 
   /** The partitions that had load, the busiest first. */
   private List<Busy> takeLoads() {
-    Map<Long, PartitionMeter> meters = capacities.partitions();
-    meters.forEach((id, meter) -> {
-      if (!watched.containsKey(meter)) {
-        watched.put(meter, new WatchedPartition(id, meter));
-      }
-    });
+    Set<PartitionMeter> meters = new HashSet<>(lastRecent);
+    lastRecent = List.copyOf(capacities.recent().meters());
+    meters.addAll(lastRecent);
     List<Busy> busy = new ArrayList<>();
-    for (WatchedPartition partition : watched.values()) {
+    for (PartitionMeter meter : meters) {
+      WatchedPartition partition =
+          watched.computeIfAbsent(meter, _ -> new WatchedPartition(meter.id(), meter));
       PartitionLoad load = partition.takeLoad(catalog);
       if (load != null) {
         busy.add(new Busy(partition, load));
       }
     }
     // Only now, so that the last second of a partition that was split is not lost.
-    watched.entrySet().removeIf(each -> !each.getKey().equals(meters.get(each.getValue().id())));
+    Collection<PartitionMeter> checked =
+        ++looks % LOOKS_PER_FULL_CHECK == 0 ? List.copyOf(watched.keySet()) : meters;
+    checked.stream().filter(this::isGone).forEach(watched::remove);
+    lastRecent = lastRecent.stream().filter(meter -> !isGone(meter)).toList();
     if (busy.size() > 1) {
       busy.sort(
           Comparator.comparingDouble((Busy each) -> each.load.refusedSum())
@@ -123,5 +131,9 @@ public final class HeatRecorder {
               .reversed());
     }
     return busy;
+  }
+
+  private boolean isGone(PartitionMeter meter) {
+    return !meter.equals(capacities.find(meter.id()));
   }
 }

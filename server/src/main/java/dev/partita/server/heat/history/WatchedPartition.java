@@ -45,10 +45,6 @@ final class WatchedPartition {
     this.meter = meter;
   }
 
-  long id() {
-    return id;
-  }
-
   /** The load since the last call, without keys; null if there was none. */
   @Nullable PartitionLoad takeLoad(TableCatalog catalog) {
     if (range == null) {
