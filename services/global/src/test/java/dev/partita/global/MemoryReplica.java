@@ -1,13 +1,19 @@
 package dev.partita.global;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import dev.partita.base.Formats;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.Engine;
 import dev.partita.engine.MemoryEngine;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.TransitionDelay;
+import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.ItemWrite;
+import dev.partita.engine.group.Outcome;
+import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.GlobalTable;
 import dev.partita.engine.metadata.Member;
@@ -26,6 +32,7 @@ import dev.partita.model.AttributeValue.NumberValue;
 import dev.partita.model.AttributeValue.StringValue;
 import dev.partita.model.DecimalNumber;
 import dev.partita.model.Item;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +51,8 @@ public final class MemoryReplica implements AutoCloseable {
       Item.of(Map.of("p", new StringValue("a"), "c", NumberValue.of(DecimalNumber.of(1))));
 
   /** A request to the other region, and the thread that sent it. */
-  public record Request(MessageKind kind, Thread sender, CompletableFuture<byte[]> response) {}
+  public record Request(
+      MessageKind kind, byte[] body, Thread sender, CompletableFuture<byte[]> response) {}
 
   public final MemoryEngine memory;
   public final MemoryNode node;
@@ -52,6 +60,9 @@ public final class MemoryReplica implements AutoCloseable {
 
   /** Runs on the sender's thread. By default no request gets a response. */
   public volatile Consumer<Request> otherRegion = _ -> {};
+
+  /** What the link says about itself. */
+  public volatile boolean isConnected = true;
 
   private final RegionLinks links = new Links();
 
@@ -64,7 +75,21 @@ public final class MemoryReplica implements AutoCloseable {
     node = new MemoryNode(groups);
     memory = new MemoryEngine(node, TransitionDelay.NONE);
     node.catalog().useFormat(Formats.CURRENT.newest());
-    TableDescriptor table = node.create("orders", groups, DerivedData.NONE);
+    add("orders", other);
+  }
+
+  /** A replica with this many global tables, each of which has one item. */
+  public static MemoryReplica withTables(int count) throws Exception {
+    MemoryReplica replica = new MemoryReplica(Member.Status.ACTIVE);
+    for (int number = 1; number < count; number++) {
+      replica.add("table" + number, Member.Status.ACTIVE);
+    }
+    replica.tables().forEach(table -> replica.node.putItem(table, ITEM));
+    return replica;
+  }
+
+  private void add(String name, Member.Status other) {
+    TableDescriptor table = node.create(name, node.logs.size(), DerivedData.NONE);
     List<Member> members =
         List.of(
             new Member(
@@ -80,15 +105,44 @@ public final class MemoryReplica implements AutoCloseable {
     return node.catalog().find("orders");
   }
 
+  public List<TableDescriptor> tables() {
+    return List.copyOf(node.catalog().tables().values());
+  }
+
+  /** Writes while other threads may be running the group's writer. Lets no time pass. */
+  public void write(TableDescriptor table, ItemWrite write) throws Exception {
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    node.router().write(table, ItemKeys.ofItem(table, ITEM), write, 1, outcome::complete);
+    assertInstanceOf(Outcome.Applied.class, outcome.get(1, TimeUnit.MINUTES));
+  }
+
+  /** What the steps of the next second allocate, as a measure of their work. */
+  public long bytesOfOneSecond() {
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    long before = threads.getCurrentThreadAllocatedBytes();
+    node.scheduler.advance(Duration.ofSeconds(1));
+    return threads.getCurrentThreadAllocatedBytes() - before;
+  }
+
   public ReplicationHost replicationHost() {
     return replicationHost(memory, links);
   }
 
+  /** A host that reaches the groups in another way. */
+  public ReplicationHost replicationHost(Groups groups) {
+    return replicationHost(memory, groups, links);
+  }
+
   static ReplicationHost replicationHost(MemoryEngine memory, RegionLinks links) {
+    return replicationHost(memory, memory.node.groups(), links);
+  }
+
+  private static ReplicationHost replicationHost(
+      MemoryEngine memory, Groups groups, RegionLinks links) {
     MemoryNode node = memory.node;
     return new ReplicationHost(
         node.catalog(),
-        node.groups(),
+        groups,
         memory.controlPlane,
         links,
         null,
@@ -145,7 +199,7 @@ public final class MemoryReplica implements AutoCloseable {
     @Override
     public CompletableFuture<byte[]> send(
         String region, MessageKind kind, byte[] body, int timeoutMillis) {
-      Request request = new Request(kind, Thread.currentThread(), new CompletableFuture<>());
+      Request request = new Request(kind, body, Thread.currentThread(), new CompletableFuture<>());
       requests.add(request);
       otherRegion.accept(request);
       return request.response;
@@ -158,7 +212,7 @@ public final class MemoryReplica implements AutoCloseable {
 
     @Override
     public LinkState state(String region) {
-      return new LinkState(true, 0, "");
+      return new LinkState(isConnected, 0, "");
     }
   }
 }

@@ -18,7 +18,11 @@ import java.util.function.IntConsumer;
  * Waits for changes of a replicated table. Leaders on this node notify it. For other groups it
  * polls the log position of the local replica, and without one it assumes a change after each poll
  * interval. Only {@link #wake} is thread-safe.
+ *
+ * @deprecated Every write of a group calls all its watches. Use one of {@link
+ *     ReplicationGroup#watchers} for all tables.
  */
+@Deprecated
 public final class ChangeWatch implements AutoCloseable {
   private static final long POLL_MILLIS = 20;
 

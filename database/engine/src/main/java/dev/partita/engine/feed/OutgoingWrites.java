@@ -1,5 +1,6 @@
 package dev.partita.engine.feed;
 
+import dev.partita.base.Internal;
 import dev.partita.base.Invariant;
 import dev.partita.engine.change.ChangeRecord;
 import dev.partita.engine.change.Version;
@@ -82,6 +83,18 @@ public final class OutgoingWrites {
       records = bytes < PAGE_BYTES_MAX ? reader.nextRecords(PAGE_BYTES_MAX - bytes) : null;
     }
     return new Page(writes, oldest, new Position(reader.position()));
+  }
+
+  /** Whether the round has no more pages. */
+  @Internal
+  public boolean isAtEnd() {
+    return round.isAtEnd();
+  }
+
+  /** Where the round ends; see {@link IdleFeeds}. */
+  @Internal
+  public FeedEnd end() {
+    return round.end();
   }
 
   /** Releases the changes up to a position. They must be durable in the other region. */

@@ -42,7 +42,12 @@ public final class TableReplica {
     return new OutgoingWrites(feed, subscription);
   }
 
-  /** Starts to watch the table for changes. */
+  /**
+   * Starts to watch the table for changes.
+   *
+   * @deprecated See {@link ChangeWatch}.
+   */
+  @Deprecated
   public ChangeWatch watch() {
     return new ChangeWatch(feed);
   }

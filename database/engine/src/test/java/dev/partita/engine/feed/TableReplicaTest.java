@@ -273,6 +273,7 @@ class TableReplicaTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void aWatchWakesOnAChange() throws Exception {
     ReplicationGroup group = first.node.group(first.placement(1));
     try (ChangeWatch watch = first.replica().watch()) {

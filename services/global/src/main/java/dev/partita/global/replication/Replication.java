@@ -9,8 +9,8 @@ import java.util.List;
 
 /** The replication of one region's global tables, on one node. Thread-safe. */
 public final class Replication implements ReplicationProgress, AutoCloseable {
-  /** One for the senders' supervisor and one for the tombstones, whose passes block. */
-  private static final int THREADS = 2;
+  /** For the senders' supervisor, their survey and the tombstones, all of which block. */
+  private static final int THREADS = 3;
 
   private final ThreadScheduler threads = new ThreadScheduler("replication", THREADS);
   private final ReplicationHost host;

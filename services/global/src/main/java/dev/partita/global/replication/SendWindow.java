@@ -40,7 +40,8 @@ final class SendWindow implements AutoCloseable {
   /** An almost full batch, one more page, and the largest item at the end of that page. */
   private static final int RESERVED_BYTES = 3 << 19;
 
-  private static final long BUDGET_WAIT_MILLIS = 100;
+  /** Keeps the batches in flight below the number of requests that a receiver handles at once. */
+  private static final int FLIGHT_BYTES_MIN = 48 << 10;
 
   private static final long HOLD_MILLIS_MIN = 20;
   private static final long HOLD_MILLIS_MAX = 500;
@@ -65,7 +66,7 @@ final class SendWindow implements AutoCloseable {
       List<Runnable> acknowledged,
       CompletableFuture<WriteBatch.Result> result) {
     int bytes() {
-      return Math.min(body.length, RESERVED_BYTES);
+      return Math.clamp(body.length, FLIGHT_BYTES_MIN, RESERVED_BYTES);
     }
   }
 
@@ -96,7 +97,7 @@ final class SendWindow implements AutoCloseable {
     boolean any = false;
     for (boolean more = true; more; ) {
       check.run();
-      reserve();
+      reserve(isMetered);
       int unused = RESERVED_BYTES;
       try {
         List<Page> pages = new ArrayList<>();
@@ -118,19 +119,23 @@ final class SendWindow implements AutoCloseable {
     return any;
   }
 
-  private void reserve() throws IOException {
+  private void reserve(boolean isMetered) throws IOException {
     while (!flights.isEmpty() && (bytes >= bytesMax || flights.getFirst().result.isDone())) {
       finishOldest();
     }
     try {
       // Waiting for the budget while holding a part of it could deadlock with other senders.
-      while (!budget.tryAcquire(
-          RESERVED_BYTES, flights.isEmpty() ? BUDGET_WAIT_MILLIS : 0, TimeUnit.MILLISECONDS)) {
+      while (!budget.tryAcquire(RESERVED_BYTES, 0, TimeUnit.MILLISECONDS)) {
         if (flights.isEmpty()) {
-          check.run();
-        } else {
-          finishOldest();
+          if (isMetered) {
+            // The age of the changes is unknown until they are read.
+            figures.behind(figures.wallMillis());
+          }
+          // Thousands of senders may wait here, so they do not poll.
+          budget.acquire(RESERVED_BYTES);
+          return;
         }
+        finishOldest();
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
