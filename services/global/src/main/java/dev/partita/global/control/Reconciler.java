@@ -12,78 +12,54 @@ import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskContext;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
+import dev.partita.global.control.RegionQueue.Slot;
 import dev.partita.global.replication.ReplicationProgress;
 import dev.partita.model.api.ApiException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
  * On the metadata leader, drives each replicated table toward its desired state and keeps the other
- * members informed. A member that cannot be reached delays no other.
+ * members informed. A member that cannot be reached delays no other. It looks at a table only when
+ * that has changed or has work in a {@link RegionQueue}.
  */
 final class Reconciler implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Reconciler.class);
 
   private static final long BUSY_MILLIS = 20;
-  private static final long IDLE_MILLIS = 200;
-  private static final long RETRY_MILLIS = 250;
-
-  /** How often unchanged versions are exchanged, so that a removed member finds out. */
-  private static final long EXCHANGE_MILLIS = 2_000;
-
-  /** With many tables the interval grows, which bounds the rate of messages. */
-  private static final long EXCHANGE_MILLIS_PER_TABLE = 20;
-
+  private static final long IDLE_MILLIS = RegionQueue.TURN_MILLIS;
   private static final long SPREAD_MILLIS = 1_000;
   private static final long STOP_MILLIS = 5_000;
-  private static final int TASKS_PER_REGION = 8;
 
   private final ControlHost host;
   private final LocalReplicas local;
   private final Coordination coordination;
   private final ReplicationProgress progress;
   private final TaskRunner<Supervisor> runner;
-  private final Map<String, Semaphore> tasksByRegion = new ConcurrentHashMap<>();
 
   /** What is known of one replicated table. */
   private final class Tracked {
     final Transitions transitions = new Transitions(host, local, coordination, progress);
-    final Slot steps = new Slot();
+    final Slot steps;
     final Map<Integer, Slot> exchanges = new ConcurrentHashMap<>();
-  }
 
-  /** Work that is repeated, never concurrently. */
-  private static final class Slot {
-    volatile boolean running;
-    volatile long endedNanos = System.nanoTime();
-    volatile @Nullable String failure;
-
-    /** Of an exchange: the version that the member has seen, and what it said. */
-    volatile @Nullable GlobalTable sent;
-
-    volatile Message.Standing standing = Message.Standing.PRESENT;
-
-    boolean hasRested(long millis) {
-      return System.nanoTime() - endedNanos >= TimeUnit.MILLISECONDS.toNanos(millis);
+    Tracked(Slot steps) {
+      this.steps = steps;
     }
-  }
-
-  @FunctionalInterface
-  private interface Work {
-    void run() throws IOException;
   }
 
   /** A step on {@code scheduler} blocks while the work of an ended leadership stops. */
@@ -109,7 +85,10 @@ final class Reconciler implements AutoCloseable {
   void start() {
     host.catalog()
         .listen(table -> {
-          if (table.replication() != null) {
+          Supervisor supervisor = runner.current();
+          if (supervisor != null
+              && (table.replication() != null || supervisor.tables.containsKey(table.tableId()))) {
+            supervisor.changed.add(table.tableId());
             runner.wake();
           }
         });
@@ -119,8 +98,12 @@ final class Reconciler implements AutoCloseable {
   /** What one leadership knows and runs. Its steps only start work, which blocks elsewhere. */
   private final class Supervisor implements Task {
     final Map<Integer, Tracked> tables = new ConcurrentHashMap<>();
+    final Set<Integer> changed = ConcurrentHashMap.newKeySet();
+    private final Map<String, RegionQueue> queues = new HashMap<>();
+    private final Queue<Slot> ended = new ConcurrentLinkedQueue<>();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final TaskContext context;
+    private boolean hasSeenAll;
 
     Supervisor(TaskContext context) {
       this.context = context;
@@ -128,51 +111,93 @@ final class Reconciler implements AutoCloseable {
 
     @Override
     public long step() {
-      Set<Integer> replicated = new HashSet<>();
-      boolean isBusy = false;
-      for (TableDescriptor table : host.catalog().tables().values()) {
-        ReplicationRecord record = table.replication();
-        if (record != null) {
-          replicated.add(table.tableId());
-          isBusy |= reconcile(table, record);
-        }
+      long now = TimeUnit.NANOSECONDS.toMillis(host.clock().monotonicNanos());
+      if (!hasSeenAll) {
+        host.catalog().tables().values().forEach(table -> changed.add(table.tableId()));
       }
-      tables.keySet().retainAll(replicated);
+      // If this step fails, the next one looks at all tables.
+      hasSeenAll = false;
+      for (Slot slot = ended.poll(); slot != null; slot = ended.poll()) {
+        slot.queue.ended(slot, now);
+        changed.add(slot.tableId);
+      }
+      for (int tableId : List.copyOf(changed)) {
+        changed.remove(tableId);
+        reconcile(tableId);
+      }
+      boolean isBusy = false;
+      for (RegionQueue queue : queues.values()) {
+        queue.start(now).forEach(this::start);
+        isBusy |= queue.isBusy();
+      }
+      hasSeenAll = true;
       return isBusy ? BUSY_MILLIS : IDLE_MILLIS;
     }
 
-    /** Returns whether the table has something left to do. */
-    private boolean reconcile(TableDescriptor table, ReplicationRecord record) {
-      Tracked tracked = tables.computeIfAbsent(table.tableId(), _ -> new Tracked());
-      boolean isBusy = tracked.transitions.isDue(table, record);
-      if (isBusy) {
-        start(table, tracked.steps, host.region(), () -> tracked.transitions.step(table, record));
-      }
-      tracked.exchanges.keySet().removeIf(number -> record.global().member(number) == null);
-      long interval = Math.max(EXCHANGE_MILLIS, EXCHANGE_MILLIS_PER_TABLE * tables.size());
-      for (Member member : record.others()) {
-        Slot slot = tracked.exchanges.computeIfAbsent(member.number(), _ -> new Slot());
-        boolean isBehind = !record.global().equals(slot.sent);
-        isBusy |= isBehind && slot.failure == null;
-        if (isBehind || slot.hasRested(interval)) {
-          start(table, slot, member.region(), () -> exchange(table, record, member, tracked, slot));
+    /** Queues what a table has left to do. */
+    private void reconcile(int tableId) {
+      TableDescriptor table = host.catalog().find(tableId);
+      ReplicationRecord record = table == null ? null : table.replication();
+      if (table == null || record == null) {
+        Tracked gone = tables.remove(tableId);
+        if (gone != null) {
+          gone.steps.queue.remove(gone.steps);
+          gone.exchanges.values().forEach(slot -> slot.queue.remove(slot));
         }
-      }
-      return isBusy;
-    }
-
-    private void start(TableDescriptor table, Slot slot, String region, Work work) {
-      Semaphore tasks = tasksByRegion.computeIfAbsent(region, _ -> new Semaphore(TASKS_PER_REGION));
-      if (context.isOver()
-          || slot.running
-          || (slot.failure != null && !slot.hasRested(RETRY_MILLIS))
-          || !tasks.tryAcquire()) {
         return;
       }
-      slot.running = true;
+      Tracked tracked =
+          tables.computeIfAbsent(
+              tableId, _ -> new Tracked(new Slot(tableId, queue(host.region()), null)));
+      if (tracked.transitions.isDue(table, record)) {
+        tracked.steps.queue.add(tracked.steps);
+      }
+      tracked.exchanges.forEach((number, slot) -> {
+        if (record.global().member(number) == null) {
+          tracked.exchanges.remove(number);
+          slot.queue.remove(slot);
+        }
+      });
+      for (Member member : record.others()) {
+        Slot slot =
+            tracked.exchanges.computeIfAbsent(
+                member.number(), number -> new Slot(tableId, queue(member.region()), number));
+        if (record.global().equals(slot.sent)) {
+          slot.queue.rest(slot, record.global().isAtRest());
+        } else {
+          slot.queue.add(slot);
+        }
+      }
+    }
+
+    private RegionQueue queue(String region) {
+      return queues.computeIfAbsent(region, _ -> new RegionQueue());
+    }
+
+    /** Works on the table as it is now, which may have changed while the slot was queued. */
+    private void run(TableDescriptor table, Tracked tracked, Slot slot) throws IOException {
+      ReplicationRecord record = table.replication();
+      Integer number = slot.member;
+      if (record != null && number == null) {
+        tracked.transitions.step(table, record);
+      } else if (record != null && number != null) {
+        Member member = record.global().member(number);
+        if (member != null) {
+          exchange(table, record, member, tracked, slot);
+        }
+      }
+    }
+
+    private void start(Slot slot) {
+      TableDescriptor table = host.catalog().find(slot.tableId);
+      Tracked tracked = tables.get(slot.tableId);
+      if (context.isOver() || table == null || tracked == null) {
+        ended.add(slot);
+        return;
+      }
       threads.execute(() -> {
         try {
-          work.run();
+          run(table, tracked, slot);
           slot.failure = null;
         } catch (IOException | ApiException unavailable) {
           slot.failure = unavailable.toString();
@@ -190,9 +215,7 @@ final class Reconciler implements AutoCloseable {
           }
           slot.failure = defect.toString();
         } finally {
-          slot.endedNanos = System.nanoTime();
-          slot.running = false;
-          tasks.release();
+          ended.add(slot);
         }
       });
     }
@@ -217,6 +240,10 @@ final class Reconciler implements AutoCloseable {
     Message.Standing standing = response.standing();
     boolean isNews = standing != slot.standing;
     slot.standing = standing;
+    GlobalTable theirs = response.known();
+    slot.hasNews =
+        record.global().isAtRest()
+            && (isNews || (theirs != null && theirs.departures() > record.global().departures()));
     if (standing == Message.Standing.REFUSED) {
       if (isNews) {
         LOGGER.warn(

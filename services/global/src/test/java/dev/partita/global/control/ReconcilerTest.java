@@ -64,7 +64,7 @@ class ReconcilerTest {
     assertNotNull(replica.table().replication());
   }
 
-  private static final class NoProgress implements ReplicationProgress {
+  static final class NoProgress implements ReplicationProgress {
     @Override
     public boolean isFilled(int tableId, int member) {
       return false;
