@@ -1,5 +1,6 @@
 package dev.partita.iam;
 
+import dev.partita.base.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,8 +9,10 @@ public final class Evaluator {
   private final Principal principal;
   private final AccessRequest request;
   private final Evaluation evaluation;
+  private final @Nullable SelectionBudget budget;
 
-  private Evaluator(Principal principal, AccessRequest request) {
+  private Evaluator(Principal principal, AccessRequest request, @Nullable SelectionBudget budget) {
+    this.budget = budget;
     this.principal = principal;
     this.request = request;
     ConditionKeys own = principal::values;
@@ -24,8 +27,18 @@ public final class Evaluator {
    */
   public static Decision decide(
       Principal principal, AccessRequest request, @Nullable Policy attached) {
+    return decide(principal, request, attached, /* budget= */ null);
+  }
+
+  /** The same, and charges what the policies cache to {@code budget}, unless that is null. */
+  @Internal
+  public static Decision decide(
+      Principal principal,
+      AccessRequest request,
+      @Nullable Policy attached,
+      @Nullable SelectionBudget budget) {
     try {
-      return new Evaluator(principal, request).evaluate(attached);
+      return new Evaluator(principal, request, budget).evaluate(attached);
     } catch (Evaluation.TooComplexException tooComplex) {
       return Decision.of(Decision.Outcome.TOO_COMPLEX, null);
     }
@@ -74,7 +87,7 @@ public final class Evaluator {
   private PolicySet.Selection select(@Nullable PolicySet policies) {
     return policies == null
         ? PolicySet.Selection.NONE
-        : policies.select(request.action(), request.resource());
+        : policies.select(request.action(), request.resource(), budget);
   }
 
   /** The first statement that applies and names the caller at least as closely as required. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Policies that are evaluated together. The statements that concern an action and a resource are
@@ -23,10 +24,13 @@ public final class PolicySet {
   /** Callers choose resources, so longer ones are not cached. */
   private static final int CACHED_RESOURCE_CHARS_MAX = 600;
 
+  /** A cached entry without its resource and its references to statements. */
+  private static final int ENTRY_BYTES = 200;
+
   private final List<Statement> statements;
   private final boolean hasDenies;
-  private final Map<String, List<Statement>> byAction = new ConcurrentHashMap<>();
-  private final Map<Target, Selection> byTarget = new ConcurrentHashMap<>();
+  private volatile Map<String, List<Statement>> byAction = new ConcurrentHashMap<>();
+  private volatile Map<Target, Selection> byTarget = new ConcurrentHashMap<>();
 
   private record Target(String action, String resource) {}
 
@@ -64,7 +68,7 @@ public final class PolicySet {
   }
 
   /** Has a work limit of its own, so that a decision does not depend on what is cached. */
-  Selection select(String action, String resource) {
+  Selection select(String action, String resource, @Nullable SelectionBudget budget) {
     if (statements.isEmpty()) {
       return Selection.NONE;
     }
@@ -76,33 +80,48 @@ public final class PolicySet {
     Evaluation work = new Evaluation(ConditionKeys.NONE);
     List<Statement> denies = new ArrayList<>();
     List<Statement> allows = new ArrayList<>();
-    for (Statement statement : covering(action)) {
+    for (Statement statement : covering(action, budget)) {
       if (statement.resources().hasVariables() || statement.resources().covers(resource, work)) {
         (statement.decision().allowed() ? allows : denies).add(statement);
       }
     }
     selection = new Selection(List.copyOf(denies), List.copyOf(allows));
     if (resource.length() <= CACHED_RESOURCE_CHARS_MAX) {
-      remember(byTarget, target, selection);
+      int references = denies.size() + allows.size();
+      remember(byTarget, target, selection, budget, 2L * resource.length() + 4L * references);
     }
     return selection;
   }
 
-  private List<Statement> covering(String action) {
+  private List<Statement> covering(String action, @Nullable SelectionBudget budget) {
     List<Statement> covering = byAction.get(action);
     if (covering == null) {
       String lowerCase = action.toLowerCase(Locale.ROOT);
       Evaluation work = new Evaluation(ConditionKeys.NONE);
       covering = statements.stream().filter(each -> each.coversAction(lowerCase, work)).toList();
-      remember(byAction, action, covering);
+      remember(byAction, action, covering, budget, 4L * covering.size());
     }
     return covering;
   }
 
-  private static <K, V> void remember(Map<K, V> cache, K key, V value) {
+  private <K, V> void remember(
+      Map<K, V> cache, K key, V value, @Nullable SelectionBudget budget, long bytes) {
     if (cache.size() >= SELECTIONS_MAX) {
       cache.clear();
     }
     cache.put(key, value);
+    if (budget != null) {
+      budget.charge(this, ENTRY_BYTES + bytes);
+    }
+  }
+
+  /** Replaces the maps, because cleared ones keep their tables. */
+  void forgetSelections() {
+    byAction = new ConcurrentHashMap<>();
+    byTarget = new ConcurrentHashMap<>();
+  }
+
+  int cachedSelections() {
+    return byTarget.size();
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class EvaluatorTest {
@@ -34,6 +35,20 @@ class EvaluatorTest {
         principal,
         new AccessRequest("dynamodb:GetItem", TABLES + table, ConditionKeys.NONE),
         attached);
+  }
+
+  @Test
+  void manyPrincipalsTogetherCacheNoMoreThanTheirBudget() {
+    SelectionBudget budget = new SelectionBudget(100_000);
+    List<Principal> users = Stream.generate(() -> user("u", ALLOW_ALL)).limit(100).toList();
+    for (int table = 0; table < 100; table++) {
+      AccessRequest request =
+          new AccessRequest("dynamodb:GetItem", TABLES + table, ConditionKeys.NONE);
+      users.forEach(user -> assertTrue(Evaluator.decide(user, request, null, budget).allowed()));
+    }
+
+    int cached = users.stream().mapToInt(user -> user.policies().cachedSelections()).sum();
+    assertTrue(cached > 0 && cached <= 500, cached + " selections");
   }
 
   private static String allow(String resource) {

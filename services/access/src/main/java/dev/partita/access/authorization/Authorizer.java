@@ -64,7 +64,8 @@ public final class Authorizer {
     return Evaluator.decide(
         requester.principal(),
         new AccessRequest(request.action(), request.resource(), keys),
-        attached);
+        attached,
+        enforcement.selections());
   }
 
   private @Nullable List<String> globalKey(Requester requester, String key) {

@@ -1,5 +1,7 @@
 package dev.partita.access.authorization;
 
+import dev.partita.base.Internal;
+import dev.partita.iam.SelectionBudget;
 import dev.partita.model.api.RequestContext;
 import org.jspecify.annotations.Nullable;
 
@@ -41,4 +43,10 @@ public interface Enforcement {
 
   /** Whether a resource policy may name this user or role of the account. */
   boolean principalExists(String arn);
+
+  /** The limit of what all policies cache; null for none. */
+  @Internal
+  default @Nullable SelectionBudget selections() {
+    return null;
+  }
 }

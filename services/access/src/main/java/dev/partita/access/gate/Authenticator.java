@@ -37,7 +37,12 @@ public final class Authenticator {
   /** More than there can be lasting keys, so that only deleted ones are dropped. */
   private static final int LASTING_KEYS_MAX = 12_000;
 
-  private static final int TEMPORARY_KEYS_MAX = 2_000;
+  /** The heap of a cached session besides its token: its keys and its principal. */
+  private static final int SESSION_BYTES = 1_500;
+
+  /** A token is also held decoded, and its policy compiled. */
+  private static final int BYTES_PER_TOKEN_CHAR = 8;
+
   private static final long LAST_USE_STEP_MILLIS = 1000;
 
   private static final CharSequence HOST = HeaderNames.constant("host");
@@ -49,6 +54,7 @@ public final class Authenticator {
   private final String account;
   private final Clock clock;
   private final LongSupplier machineMillis;
+  private final long sessionBytesMax;
   private final Map<String, Key> lasting = new ConcurrentHashMap<>();
   private final SignedHeaders.Cache headerLists = new SignedHeaders.Cache();
   private volatile @Nullable Temporaries temporaries;
@@ -70,6 +76,10 @@ public final class Authenticator {
       this.session = session;
       this.token = token;
     }
+
+    int heapBytes() {
+      return SESSION_BYTES + (token == null ? 0 : BYTES_PER_TOKEN_CHAR * token.length());
+    }
   }
 
   /** A reset of the administrator's key replaces the session key, and with it this cache. */
@@ -78,6 +88,12 @@ public final class Authenticator {
 
   /** Verifies against the identities of {@code state}. */
   public Authenticator(AccessState state, KeyRing ring, String account, Clock clock) {
+    this(state, ring, account, clock, Runtime.getRuntime().maxMemory() / 32);
+  }
+
+  Authenticator(
+      AccessState state, KeyRing ring, String account, Clock clock, long sessionBytesMax) {
+    this.sessionBytesMax = sessionBytesMax;
     this.state = state;
     this.ring = ring;
     this.account = account;
@@ -295,7 +311,11 @@ public final class Authenticator {
         new Temporaries(
             setup.administratorKeyId(),
             new SessionTokens(key),
-            Caffeine.newBuilder().maximumSize(TEMPORARY_KEYS_MAX).executor(Runnable::run).build());
+            Caffeine.newBuilder()
+                .maximumWeight(sessionBytesMax)
+                .weigher((String _, Key cached) -> cached.heapBytes())
+                .executor(Runnable::run)
+                .build());
     temporaries = present;
     return present;
   }

@@ -13,6 +13,7 @@ import dev.partita.access.signature.AuthenticationException;
 import dev.partita.base.Clock;
 import dev.partita.base.arn.Arn;
 import dev.partita.http.HttpRequest;
+import dev.partita.iam.SelectionBudget;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.Caller;
@@ -28,6 +29,8 @@ public final class Enforcer implements Enforcement {
   /** Shorter than a secret, so that one that a client sends as its key id is never logged. */
   private static final Pattern LOGGED_KEY_ID = Pattern.compile("[\\w-]{1,32}");
 
+  private final SelectionBudget selections =
+      new SelectionBudget(Runtime.getRuntime().maxMemory() / 64);
   private final AccessState state;
   private final Authenticator authenticator;
   private final String account;
@@ -48,6 +51,11 @@ public final class Enforcer implements Enforcement {
     this.account = account;
     this.audit = audit;
     this.log = new RefusalLog(clock);
+  }
+
+  @Override
+  public SelectionBudget selections() {
+    return selections;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.partita.access.gate;
 
+import static dev.partita.access.gate.Draft.TIME;
+import static dev.partita.access.gate.Draft.hash;
+import static dev.partita.access.gate.Draft.signature;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,8 +26,6 @@ import dev.partita.access.signature.CanonicalRequest;
 import dev.partita.access.signature.Scope;
 import dev.partita.access.sts.TokenService;
 import dev.partita.base.Clock;
-import dev.partita.base.signature.Sha256;
-import dev.partita.base.signature.SigningKey;
 import dev.partita.http.HttpRequest;
 import dev.partita.http.HttpResponse;
 import dev.partita.storage.format.FieldReader;
@@ -36,7 +37,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,7 +48,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Signature Version 4 against a clock that the test sets. */
 class AuthenticatorTest {
-  private static final String TIME = "20260301T235500Z";
   private static final String SCOPE = "20260301/us-east-1/dynamodb/aws4_request";
   private static final String NAMES = "host;x-amz-date;x-amz-target";
   private static final long SIGNED_AT = Instant.parse("2026-03-01T23:55:00Z").toEpochMilli();
@@ -133,61 +132,6 @@ class AuthenticatorTest {
     records.putAll(edit.changes());
     identities = new Identities(records, identities);
     return result;
-  }
-
-  /** A request whose parts can be changed before and after it is signed. */
-  private static final class Draft {
-    final Map<String, String> headers = new HashMap<>();
-    String target = "/";
-    String body = "{}";
-
-    Draft() {
-      headers.put("host", "db.example");
-      headers.put("x-amz-date", TIME);
-      headers.put("x-amz-target", "DynamoDB_20120810.ListTables");
-    }
-
-    Draft with(String name, String value) {
-      headers.put(name, value);
-      return this;
-    }
-
-    Draft signed(KeyPair key, String scope, String names) {
-      StringBuilder canonical = new StringBuilder("POST\n/\n\n");
-      for (String name : names.split(";", -1)) {
-        canonical.append(name + ":" + headers.getOrDefault(name, "") + "\n");
-      }
-      canonical.append("\n" + names + "\n" + hash(body));
-      String text =
-          String.join(
-              "\n",
-              "AWS4-HMAC-SHA256",
-              headers.get("x-amz-date"),
-              scope,
-              hash(canonical.toString()));
-      return with(
-          "authorization",
-          "AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%s"
-              .formatted(key.id(), scope, names, signature(key, scope, text)));
-    }
-
-    Draft replacing(String part, String by) {
-      return with("authorization", headers.get("authorization").replace(part, by));
-    }
-
-    HttpRequest request() {
-      byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-      return HttpRequest.of("POST", target, headers, bytes, "127.0.0.1", "ID");
-    }
-  }
-
-  private static String signature(KeyPair key, String scope, String text) {
-    byte[] digits = new SigningKey(key.secret(), scope).sign(text.getBytes(StandardCharsets.UTF_8));
-    return new String(digits, StandardCharsets.UTF_8);
-  }
-
-  private static String hash(String text) {
-    return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private Draft signed() {
@@ -421,6 +365,34 @@ class AuthenticatorTest {
     run(SetupCommands.RESET, "Credentials", KeyPair.random().asCredentialsFile());
     assertThrows(AuthenticationException.class, () -> authenticator.refresh(connected));
     assertEquals(lasting.principal().arn(), authenticator.refresh(lasting).principal().arn());
+  }
+
+  @Test
+  void cachedSessionsAreLimitedByTheSizeOfTheirTokens() throws Exception {
+    World world = new World();
+    authenticator = new Authenticator(world, ring, "000000000000", world, 100_000);
+    String trust =
+        "{'Statement':{'Effect':'Allow','Action':'sts:*','Principal':{'AWS':'000000000000'}}}";
+    run(
+        Command.all(_ -> 0).get("create-role"),
+        Map.of("RoleName", "r", "TrustPolicy", trust.replace('\'', '"')));
+    Session.Assumption role =
+        new Session.Assumption("r", identities.role("r").profile().id(), "s", "p".repeat(2_000));
+    SessionTokens tokens = authenticator.tokens();
+    Map<Session, Draft> verified = new HashMap<>();
+    for (int count = 0; count < 100; count++) {
+      Session session = verify(signed()).session().derive(role, now, 600);
+      KeyPair pair = new KeyPair(session.accessKeyId(), tokens.secret(session.accessKeyId()));
+      Draft draft = new Draft().signed(pair, SCOPE, NAMES);
+      verified.put(
+          verify(draft.with(AuthorizationHeader.TOKEN, tokens.token(session))).session(), draft);
+    }
+
+    int cached = 0;
+    for (Draft draft : verified.values()) {
+      cached += verified.containsKey(verify(draft).session()) ? 1 : 0;
+    }
+    assertTrue(cached <= 5, cached + " sessions");
   }
 
   @Test
