@@ -6,6 +6,7 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.Leadership;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.ReplicationGroup;
+import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionMove;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableCatalog;
@@ -13,11 +14,13 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.storage.Directories;
 import dev.partita.storage.StoreClosedException;
+import dev.partita.vector.graph.GraphChoice.Wanted;
 import dev.partita.vector.lucene.GraphBudget;
 import dev.partita.vector.lucene.RecallPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +64,9 @@ public final class Graphs implements AutoCloseable {
   /** The only places that have a directory; null before the first survey. */
   private @Nullable Set<Place> kept;
 
+  /** The places that have enough rows for a graph, but no heap. */
+  private volatile Set<Place> omitted = Set.of();
+
   private @Nullable Thread thread;
   private volatile boolean isClosed;
 
@@ -69,6 +76,12 @@ public final class Graphs implements AutoCloseable {
   private record Place(int group, int indexNumber) {
     String directoryName() {
       return group + "-" + indexNumber;
+    }
+  }
+
+  private record Candidate(String table, VectorIndex index, ReplicationGroup replica) {
+    Place place() {
+      return new Place(replica.id().value(), index.number());
     }
   }
 
@@ -112,8 +125,9 @@ public final class Graphs implements AutoCloseable {
   }
 
   /** Whether so many rows of an index in one group get a graph. */
-  public boolean getsGraph(long rows) {
-    return rows >= settings.rowsMin();
+  public boolean getsGraph(ReplicationGroup replica, int indexNumber, long rows) {
+    return rows >= settings.rowsMin()
+        && !omitted.contains(new Place(replica.id().value(), indexNumber));
   }
 
   /** The state of each graph. */
@@ -161,17 +175,14 @@ public final class Graphs implements AutoCloseable {
                 .toList();
         tablesVersion = version;
       }
-      Set<Place> needed = new HashSet<>();
-      for (TableDescriptor table : tables) {
-        for (VectorIndex index : VectorIndex.allOf(table)) {
-          groups.all().forEach(replica -> survey(table, index, replica, needed));
-        }
-      }
+      List<Candidate> chosen = choose();
+      Set<Place> needed = chosen.stream().map(Candidate::place).collect(Collectors.toSet());
       for (Place place : Set.copyOf(graphs.keySet())) {
         if (!needed.contains(place)) {
           remove(place);
         }
       }
+      chosen.forEach(this::ensure);
       if (!needed.equals(kept)) {
         deleteOtherDirectories(needed);
         kept = needed;
@@ -184,19 +195,71 @@ public final class Graphs implements AutoCloseable {
     }
   }
 
-  private void survey(
-      TableDescriptor table, VectorIndex index, ReplicationGroup replica, Set<Place> needed) {
-    Place place = new Place(replica.id().value(), index.number());
-    Path directory = settings.directory().resolve(place.directoryName());
-    if (!index.followsChanges()
-        || !isNeeded(index, replica, graphs.containsKey(place), directory)) {
-      return;
+  private List<Candidate> choose() {
+    List<Wanted<Candidate>> wanted = new ArrayList<>();
+    for (TableDescriptor table : tables) {
+      for (VectorIndex index : VectorIndex.allOf(table)) {
+        if (index.followsChanges()) {
+          for (ReplicationGroup replica : groups.all()) {
+            offer(new Candidate(table.name(), index, replica), wanted);
+          }
+        }
+      }
     }
-    needed.add(place);
+    List<Candidate> chosen = GraphChoice.of(wanted, settings.graphsMax());
+    Set<Place> others = new HashSet<>();
+    wanted.forEach(each -> others.add(each.graph().place()));
+    chosen.forEach(each -> others.remove(each.place()));
+    if (omitted.isEmpty() && !others.isEmpty()) {
+      LOGGER.warn(
+          "the heap holds only {} vector graphs, so searches scan the smallest indexes;"
+              + " raise the setting 'memory'",
+          settings.graphsMax());
+    }
+    omitted = others;
+    return chosen;
+  }
+
+  /** An open graph is kept down to half the minimum, and grows with a partition that moves in. */
+  private void offer(Candidate candidate, List<Wanted<Candidate>> wanted) {
+    ReplicationGroup replica = candidate.replica;
+    PartitionMap map = candidate.index.partitionMap();
+    Place place = candidate.place();
+    boolean isOpen = graphs.containsKey(place);
+    boolean exists = isOpen || (kept == null && Files.exists(directory(place)));
+    boolean isGrowing = false;
+    for (PartitionMove move : map.moves()) {
+      isGrowing |= move.stage() == PartitionMove.Stage.MOVING && move.target().equals(replica.id());
+    }
+    long rows = 0;
+    for (PartitionPlacement placement : map.partitions()) {
+      if (placement.group().equals(replica.id())) {
+        PartitionCounters counters = replica.counters(placement.partition());
+        if (counters == null && exists) {
+          // The replica is behind the catalog, or ahead of it.
+          wanted.add(new Wanted<>(candidate, Long.MAX_VALUE, exists));
+          return;
+        }
+        rows += counters == null ? 0 : counters.itemCount();
+      }
+    }
+    if (isGrowing || (isOpen ? 2 * rows : rows) >= settings.rowsMin()) {
+      wanted.add(new Wanted<>(candidate, rows, exists));
+    }
+  }
+
+  private Path directory(Place place) {
+    return settings.directory().resolve(place.directoryName());
+  }
+
+  private void ensure(Candidate candidate) {
+    ReplicationGroup replica = candidate.replica;
+    VectorIndex index = candidate.index;
+    Place place = candidate.place();
     Graph graph = find(replica, index.number());
     if (graph == null) {
       remove(place);
-      graph = new Graph(replica, table.name(), index, directory, shared);
+      graph = new Graph(replica, candidate.table, index, directory(place), shared);
       graphs.put(place, graph);
     }
     // A log without other replicas does not report an entry whose outcome was unknown at first.
@@ -204,27 +267,6 @@ public final class Graphs implements AutoCloseable {
     if (earlier != null && !earlier.equals(replica.leadership()) && !groups.isReplicated()) {
       graph.missedChanges();
     }
-  }
-
-  /** An open graph is kept down to half the minimum, and grows with a partition that moves in. */
-  private boolean isNeeded(
-      VectorIndex index, ReplicationGroup replica, boolean isOpen, Path directory) {
-    for (PartitionMove move : index.partitionMap().moves()) {
-      if (move.stage() == PartitionMove.Stage.MOVING && move.target().equals(replica.id())) {
-        return true;
-      }
-    }
-    long rows = 0;
-    for (PartitionPlacement placement : index.partitionMap().partitions()) {
-      if (placement.group().equals(replica.id())) {
-        PartitionCounters counters = replica.counters(placement.partition());
-        if (counters == null && (isOpen || Files.exists(directory))) {
-          return true; // The replica is behind the catalog, or ahead of it.
-        }
-        rows += counters == null ? 0 : counters.itemCount();
-      }
-    }
-    return getsGraph(isOpen ? 2 * rows : rows);
   }
 
   private void remove(Place place) {

@@ -129,7 +129,8 @@ public final class ReplicaSearch {
       storedBytes += counters == null ? 0 : counters.itemBytes();
     }
     // Without a graph to wait for, a scan runs to its end.
-    long bytesLeft = graphs != null && graphs.getsGraph(rows) ? SCANNED_BYTES_MAX : Long.MAX_VALUE;
+    boolean getsGraph = graphs != null && graphs.getsGraph(replica, query.index().number(), rows);
+    long bytesLeft = getsGraph ? SCANNED_BYTES_MAX : Long.MAX_VALUE;
     if (query.scope() == null && storedBytes > bytesLeft) {
       return SearchResult.Refusal.BUILDING;
     }
