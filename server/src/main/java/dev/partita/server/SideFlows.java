@@ -43,6 +43,9 @@ record SideFlows(
     PartitionSplitter splitter,
     PartitionMoves moves,
     HeatRecorder heat) {
+  /** About 100 KB, which fits in the memory that each account is charged. */
+  private static final int ACCOUNT_TOKENS_MAX = 1_000;
+
   private static final int SECRET_BYTES = 32;
   private static final RandomSource SECRETS = () -> new SecureRandom().nextLong();
 
@@ -82,14 +85,7 @@ record SideFlows(
             basics.serviceClock(),
             basics.account() == null ? catalog.secret(SECRETS) : ownSecret(),
             controls == null ? StreamFaults.NONE : controls.streamFaults());
-    TransactionCoordinator transactions =
-        new TransactionCoordinator(
-            TransactionGroups.of(groups.groups()),
-            scheduler,
-            basics.random(),
-            controls == null ? TransactionFaults.NONE : controls.heldTransactions(),
-            configuration.memory().transactionLimits(basics.regionCount()),
-            basics.clock());
+    TransactionCoordinator transactions = coordinator(basics, groups);
     TransactionRecovery recovery = new TransactionRecovery(transactions, basics.clock());
     recovery.start();
     RequestRouter router =
@@ -115,6 +111,20 @@ record SideFlows(
         splitter,
         moves(basics, groups, controlPlane),
         recordHeat(basics, catalog));
+  }
+
+  private static TransactionCoordinator coordinator(NodeBasics basics, DataGroups groups) {
+    TestControls controls = basics.controls();
+    return new TransactionCoordinator(
+        TransactionGroups.of(groups.groups()),
+        basics.scheduler(),
+        basics.random(),
+        controls == null ? TransactionFaults.NONE : controls.heldTransactions(),
+        basics.configuration().memory().transactionLimits(basics.regionCount()),
+        basics.clock(),
+        basics.account() == null
+            ? TransactionCoordinator.TOKENS_MAX / basics.regionCount()
+            : ACCOUNT_TOKENS_MAX);
   }
 
   private static HeatRecorder recordHeat(NodeBasics basics, TableCatalog catalog) {

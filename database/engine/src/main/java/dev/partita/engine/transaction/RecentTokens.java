@@ -14,20 +14,21 @@ import java.util.LinkedHashMap;
  * Thread-safe.
  */
 final class RecentTokens {
-  /** About 5 MB. Beyond it, another request with an old token is carried out like a new one. */
-  static final int COUNT_MAX = 50_000;
-
   /** As long as a group keeps them. */
   private static final long NANOS_KEPT = Duration.ofMinutes(10).toNanos();
 
   private final Clock clock;
+
+  /** Beyond it, another request with an old token is carried out like a new one. */
+  private final int countMax;
 
   /** By the hash of their names, the oldest first. */
   private final LinkedHashMap<Long, Seen> tokens = new LinkedHashMap<>();
 
   private record Seen(int requestHash, long atNanos) {}
 
-  RecentTokens(Clock clock) {
+  RecentTokens(Clock clock, int countMax) {
+    this.countMax = countMax;
     this.clock = clock;
   }
 
@@ -49,7 +50,7 @@ final class RecentTokens {
   private void dropOld(long now) {
     Iterator<Seen> oldest = tokens.values().iterator();
     while (oldest.hasNext()
-        && (now - oldest.next().atNanos >= NANOS_KEPT || tokens.size() >= COUNT_MAX)) {
+        && (now - oldest.next().atNanos >= NANOS_KEPT || tokens.size() >= countMax)) {
       oldest.remove();
     }
   }

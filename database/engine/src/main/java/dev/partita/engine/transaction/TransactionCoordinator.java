@@ -1,6 +1,7 @@
 package dev.partita.engine.transaction;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.CommittedTransaction;
@@ -21,6 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * otherwise in two phases. Thread-safe; its steps run on the writers that answer them.
  */
 public final class TransactionCoordinator {
+  /** How many recent tokens a process remembers: about 5 MB. */
+  public static final int TOKENS_MAX = 50_000;
+
   private final TransactionGroups groups;
   private final Scheduler scheduler;
   private final RandomSource random;
@@ -43,6 +47,19 @@ public final class TransactionCoordinator {
       TransactionFaults faults,
       TransactionLimits limits,
       Clock clock) {
+    this(groups, scheduler, random, faults, limits, clock, TOKENS_MAX);
+  }
+
+  /** One of several in a process, which remembers only {@code tokensMax} recent tokens. */
+  @Internal
+  public TransactionCoordinator(
+      TransactionGroups groups,
+      Scheduler scheduler,
+      RandomSource random,
+      TransactionFaults faults,
+      TransactionLimits limits,
+      Clock clock,
+      int tokensMax) {
     this.groups = groups;
     this.scheduler = scheduler;
     this.random = random;
@@ -50,7 +67,7 @@ public final class TransactionCoordinator {
     this.limits = limits;
     this.finished = new FinishedTransactions(groups, scheduler);
     this.clock = clock;
-    this.tokens = new RecentTokens(clock);
+    this.tokens = new RecentTokens(clock, tokensMax);
   }
 
   /** Faults that tests inject; none otherwise. */

@@ -182,6 +182,23 @@ class TransactionCoordinatorTest {
   }
 
   @Test
+  void oneOfManyCoordinatorsRemembersOnlyItsShareOfTokens() {
+    coordinator =
+        new TransactionCoordinator(
+            groups, groups.scheduler(), RandomSource.SYSTEM, held, LIMITS, groups.clock, 1);
+    Bytes digest = Bytes.wrap("another request ".getBytes(StandardCharsets.UTF_8));
+    run(Tokens.named("old"), action(1, "a", COUNT));
+    run(Tokens.named("new"), action(1, "a", COUNT));
+
+    assertEquals(
+        new Outcome.TokenMismatch(),
+        run(new TokenClaim(Tokens.named("new").name(), digest, 1), action(2, "a", COUNT)));
+    assertInstanceOf(
+        Outcome.TransactionApplied.class,
+        run(new TokenClaim(Tokens.named("old").name(), digest, 1), action(2, "a", COUNT)));
+  }
+
+  @Test
   void aTokenThatIsBeingUsedIsToldSo() {
     TokenClaim token = Tokens.named("t");
     held.holds = true;
