@@ -55,6 +55,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
   AccountWiring(
       NodeConfiguration configuration,
       DataDirectory directory,
+      SharedHeap heap,
       ConfirmedClock clock,
       Supplier<InetSocketAddress> address,
       Sharing sharing) {
@@ -64,7 +65,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     this.address = address;
     this.sharing = sharing;
     this.reads = new RegionReads(configuration, /* regionCount= */ 1, clock);
-    this.heap = SharedHeap.of(configuration.memory(), clock);
+    this.heap = heap;
     this.limits = AccountLimits.of(configuration.memoryBytes(), configuration.memory().heapBytes());
     this.inspectors =
         configuration.get(Settings.INSPECT)

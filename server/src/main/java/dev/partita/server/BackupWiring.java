@@ -60,7 +60,7 @@ record BackupWiring(
     if (account != null) {
       host.useThreadsOf(account.pools());
     }
-    host.shareReads(shared.archiveReads());
+    host.share(shared.archiveReads(), shared.archiveHeap());
     host.start();
     shared.backups().put(basics.identity().region(), host);
     if (basics.identity().region().equals(shared.served().getFirst())) {

@@ -168,7 +168,11 @@ final class Monitoring implements AutoCloseable {
     ScalingService scaling =
         new ScalingService(catalog, documents, alarms, scaler, basics.identity(), clock);
     CloudWatch metrics =
-        new CloudWatch(catalog, readers, alarms, new InsightReports(catalog, records, insights));
+        new CloudWatch(
+            catalog,
+            readers,
+            alarms,
+            new InsightReports(catalog, records, insights, basics.heap().reports()));
     return new Services(metrics, alarms, scaler, scaling);
   }
 

@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.access.audit.AuditSettings;
 import dev.partita.access.audit.FileAuditLog;
 import dev.partita.backup.kinesis.DeliveryLimits;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.store.ParallelReads;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
@@ -63,7 +64,9 @@ public final class Node implements AutoCloseable {
   private final BooleanSupplier isInitialized;
   private final ConfirmedClock clock;
   private final RequestHandler conversions;
+  private final SharedHeap heap;
   private final DeliveryLimits deliveries;
+  private final HeapBudget archiveHeap;
   private final RandomSource random = RandomSource.SYSTEM;
 
   /** The home region first. Complete before the HTTP server starts. */
@@ -91,7 +94,14 @@ public final class Node implements AutoCloseable {
     String host = configuration.host();
     AdminAccess origins = new AdminAccess(host, new InetSocketAddress(host, 0));
     this.conversions = new ConversionEndpoint(converter, origins, clock);
-    this.deliveries = new DeliveryLimits(configuration.memory().kinesisBytes());
+    this.heap = SharedHeap.of(configuration, this.clock);
+    this.deliveries = new DeliveryLimits(besideTables(configuration.memory().kinesisBytes()));
+    this.archiveHeap = new HeapBudget(besideTables(configuration.memory().archiveBytes()));
+  }
+
+  private LongSupplier besideTables(long shareBytes) {
+    NodeMemory memory = configuration.memory();
+    return () -> memory.besideTables(shareBytes, heap.tables().chargedBytes());
   }
 
   private void run() throws IOException, InterruptedException, MetadataUnavailableException {
@@ -153,7 +163,8 @@ public final class Node implements AutoCloseable {
         audit,
         deliveries,
         new ConcurrentHashMap<>(),
-        archiveReads);
+        archiveReads,
+        archiveHeap);
   }
 
   /** There is no gate: the settings of access control and its commands are refused. */
@@ -170,7 +181,8 @@ public final class Node implements AutoCloseable {
           return share(served, region, /* links= */ null, open, tls, /* audit= */ null);
         };
     AccountWiring wiring =
-        parts.open(new AccountWiring(configuration, directory, clock, this::address, sharing));
+        parts.open(
+            new AccountWiring(configuration, directory, heap, clock, this::address, sharing));
     AccountFront front =
         parts.open(new AccountFront(configuration, wiring, isInitialized, this::address));
     accounts = front.accounts;
@@ -197,7 +209,6 @@ public final class Node implements AutoCloseable {
     boolean isAlone = cluster == null || cluster.others().isEmpty();
     ClockWatch watch =
         parts.open(new ClockWatch(clock, isAlone ? configuration.dataDirectory() : null));
-    SharedHeap heap = SharedHeap.of(configuration.memory(), clock);
     List<Region> regions = new ArrayList<>();
     for (String name : names) {
       Region home = regions.isEmpty() ? null : regions.getFirst();
@@ -267,6 +278,7 @@ public final class Node implements AutoCloseable {
   private void startHttp(RequestHandler handler, @Nullable ServerTls tls) throws IOException {
     NodeMemory memory = configuration.memory();
     long daxBytes = configuration.dax() == null ? 0 : memory.daxShareBytes();
+    long requestBytes = memory.requestBytesMax() - daxBytes;
     HttpServer http =
         parts.open(
             new HttpServer(
@@ -277,13 +289,14 @@ public final class Node implements AutoCloseable {
                     .privatePath(AdminEndpoint.PATH)
                     .allowedOrigins(configuration.allowedOrigins())
                     .connectionsMax(configuration.connectionsMax())
-                    .bufferedBytesMax(memory.requestBytesMax() - daxBytes)
+                    .bufferedBytesMax(requestBytes)
                     .build(),
                 tls,
                 handler,
                 new ApiErrorPages(),
                 clock,
                 new SplittableRandom(random.nextLong())));
+    http.limitBufferedBytes(besideTables(requestBytes));
     refusedRequests = http::refusedRequests;
     connections = http::openConnections;
     address = http.start();

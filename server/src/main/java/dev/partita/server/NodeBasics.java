@@ -48,7 +48,7 @@ record NodeBasics(
 
   static NodeBasics of(NodeConfiguration configuration, Clock clock, RandomSource random) {
     ConfirmedClock confirmed = confirming(configuration, clock);
-    SharedHeap heap = SharedHeap.of(configuration.memory(), clock);
+    SharedHeap heap = SharedHeap.of(configuration, clock);
     return of(configuration, configuration.region(), /* regionCount= */ 1, heap, confirmed, random);
   }
 

@@ -94,9 +94,24 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return heapBytes / 8;
   }
 
-  /** The memory for tables with their indexes and partitions. */
-  long tableBytes() {
-    return heapBytes / 2;
+  /** The heap for the uploads, scans and merges of all archives. */
+  long archiveBytes() {
+    return heapBytes / 4;
+  }
+
+  /**
+   * What is left of the share of requests, archives or Kinesis beside tables that are charged
+   * {@code tableBytes}. The three have 3/4 of the heap while tables take up to a 16th. Beyond that
+   * they shrink in proportion, so that they fit beside the tables and a quarter for caches.
+   */
+  long besideTables(long shareBytes, long tableBytes) {
+    double left = (11.0 / 16 - (double) tableBytes / heapBytes) / (10.0 / 16);
+    return (long) (shareBytes * Math.clamp(left, 0, 1));
+  }
+
+  /** The memory for tables with their indexes and partitions. The caches of DAX take from it. */
+  long tableBytes(boolean hasDax) {
+    return heapBytes / 2 - (hasDax ? daxShareBytes() : 0);
   }
 
   /** The memory for deleted tables whose streams are still readable. */
@@ -117,6 +132,11 @@ record NodeMemory(long totalBytes, long heapBytes) {
   /** The memory for the keys that Contributor Insights counts in a minute. */
   long insightBytes() {
     return heapBytes / 32;
+  }
+
+  /** The memory for building a report of Contributor Insights. */
+  long reportBytes() {
+    return heapBytes / 16;
   }
 
   /** The memory for parsed expressions. */

@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.access.audit.FileAuditLog;
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.kinesis.DeliveryLimits;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.store.ParallelReads;
 import dev.partita.http.RequestHandler;
 import dev.partita.http.tls.ServerTls;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param deliveries the limits of Kinesis destinations, which accounts share too
  * @param backups by region; each adds its own when it starts
  * @param archiveReads shared by accounts too
+ * @param archiveHeap shared by accounts too
  */
 record NodeShared(
     List<String> served,
@@ -52,4 +54,5 @@ record NodeShared(
     @Nullable FileAuditLog audit,
     DeliveryLimits deliveries,
     Map<String, BackupHost> backups,
-    ParallelReads archiveReads) {}
+    ParallelReads archiveReads,
+    HeapBudget archiveHeap) {}

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.engine.ParsedTexts;
 import dev.partita.engine.capacity.SampleBudget;
 import dev.partita.engine.controlplane.TableBudget;
+import dev.partita.monitoring.insights.ReportBudget;
 import dev.partita.monitoring.metric.MetricBudget;
 
 /** The budgets that all regions and accounts of a process share; {@link NodeMemory} sizes them. */
@@ -12,13 +13,16 @@ record SharedHeap(
     SampleBudget samples,
     MetricBudget metrics,
     MetricBudget insights,
+    ReportBudget reports,
     ParsedTexts parsedTexts) {
-  static SharedHeap of(NodeMemory memory, Clock clock) {
+  static SharedHeap of(NodeConfiguration configuration, Clock clock) {
+    NodeMemory memory = configuration.memory();
     return new SharedHeap(
-        new TableBudget(memory.tableBytes(), memory.deletedTableBytes()),
+        new TableBudget(memory.tableBytes(configuration.dax() != null), memory.deletedTableBytes()),
         new SampleBudget(memory.sampleBytes(), clock, Thread::startVirtualThread),
         new MetricBudget(memory.metricBytes()),
         new MetricBudget(memory.insightBytes()),
+        new ReportBudget(memory.reportBytes()),
         ParsedTexts.ofBytes(memory.expressionBytes()));
   }
 }

@@ -45,7 +45,7 @@ record TrialDatabase(Parts parts, Engine engine) implements Sandbox {
               new AccountLimits(1, bytesMax),
               parts.open(new RegionReads(configuration, /* regionCount= */ 1, clock)),
               parts.open(new SharedPools()),
-              SharedHeap.of(configuration.memory(), clock),
+              SharedHeap.of(configuration, clock),
               directory.path(),
               /* inspectors= */ null);
       NodeBasics basics =

@@ -13,6 +13,9 @@ class NodeMemoryTest {
   /** The maximum length of a request body. There must be memory for at least one and a third. */
   private static final long REQUEST_BYTES_MAX = 16L << 20;
 
+  /** Of a table with a stream and a global index. */
+  private static final long TABLE_BYTES = 26 << 10;
+
   /**
    * Divides the memory like the launcher. The JVM does not count one of its survivor spaces as
    * heap.
@@ -51,6 +54,21 @@ class NodeMemoryTest {
       assertTrue(queueBytes >= 24L << 20, memory::toString);
       assertTrue(queueBytes <= GroupLimits.DEFAULT.queueBytesMax(), memory::toString);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {512, 2048, 65536})
+  void transientSharesGiveWayToManyTablesButNotToAFew(long mebibytes) {
+    NodeMemory memory = ofMebibytes(mebibytes);
+    long shares = memory.requestBytesMax() + memory.archiveBytes() + memory.kinesisBytes();
+    long full = memory.tableBytes(/* hasDax= */ false);
+
+    assertEquals(shares, memory.besideTables(shares, 400 * TABLE_BYTES));
+    for (long tables : new long[] {full, full + memory.deletedTableBytes()}) {
+      assertTrue(tables + memory.besideTables(shares, tables) <= memory.heapBytes() * 3 / 4);
+    }
+    assertEquals(0, memory.besideTables(shares, memory.heapBytes()));
+    assertTrue(2_500 * TABLE_BYTES <= memory.tableBytes(/* hasDax= */ true));
   }
 
   @ParameterizedTest

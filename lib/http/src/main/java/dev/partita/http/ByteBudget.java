@@ -19,23 +19,28 @@ final class ByteBudget {
   /** The spare bytes of all event loops together are at most a sixteenth of the budget. */
   private static final int BLOCKS_MIN = 32;
 
-  private final long bytesMax;
-  private final long largeBodyBytesMax;
-  private final long blockBytes;
+  private final int shares;
   private final SlowClients slowClients;
   private final AtomicLong borrowed = new AtomicLong();
   private final AtomicLong lent = new AtomicLong();
   private final AtomicLong rendering = new AtomicLong();
   private final Lock overdraft = new ReentrantLock();
+  private volatile long bytesMax;
+  private volatile long blockBytes;
 
   /**
    * @param shares the number of event loops
    */
   ByteBudget(long bytesMax, int shares, SlowClients slowClients) {
-    this.bytesMax = bytesMax;
-    this.blockBytes = Math.min(BLOCK_BYTES_MAX, bytesMax / BLOCKS_MIN / shares);
-    this.largeBodyBytesMax = largeBodyBytesMax(bytesMax);
+    this.shares = shares;
     this.slowClients = slowClients;
+    resize(bytesMax);
+  }
+
+  /** Sets the limit. What is taken beyond a lower one stays until it is returned. */
+  void resize(long newBytesMax) {
+    bytesMax = newBytesMax;
+    blockBytes = Math.min(BLOCK_BYTES_MAX, newBytesMax / BLOCKS_MIN / shares);
   }
 
   /** How much of a budget of {@code bytesMax} large bodies may use. */
@@ -48,7 +53,7 @@ final class ByteBudget {
    * may {@link Share#adopt} them later. May be called by any thread.
    */
   boolean borrowForLargeBody(long bytes) {
-    return borrow(bytes, largeBodyBytesMax - rendering.get());
+    return borrow(bytes, largeBodyBytesMax(bytesMax) - rendering.get());
   }
 
   /**
@@ -57,7 +62,7 @@ final class ByteBudget {
    * rendered.
    */
   <T> T render(long bytes, Supplier<T> work) {
-    boolean fits = rendering.addAndGet(bytes) + borrowed.get() <= largeBodyBytesMax;
+    boolean fits = rendering.addAndGet(bytes) + borrowed.get() <= largeBodyBytesMax(bytesMax);
     if (!fits) {
       overdraft.lock();
     }
@@ -141,7 +146,7 @@ final class ByteBudget {
     /** Whether over a third of the part for large bodies is in use, and no client is slow. */
     boolean isCrowded() {
       long spare = held - used.getPlain();
-      return borrowed.get() - spare > largeBodyBytesMax / 3 && slowClients.count() == 0;
+      return borrowed.get() - spare > largeBodyBytesMax(bytesMax) / 3 && slowClients.count() == 0;
     }
 
     /** Takes {@code bytes} even if that exceeds the budget, for data that is already in memory. */
@@ -165,8 +170,9 @@ final class ByteBudget {
       long left = used.getPlain() - bytes;
       Invariant.check(left >= 0, "More bytes released than taken", "left", left);
       used.setOpaque(left);
-      if (held - left > 2 * blockBytes) {
-        long keep = left + blockBytes;
+      long block = blockBytes;
+      if (held - left > 2 * block) {
+        long keep = left + block;
         borrowed.addAndGet(keep - held);
         held = keep;
       }
@@ -186,8 +192,9 @@ final class ByteBudget {
     /** Borrows a whole block more than {@code wanted}; near the limit only what is needed. */
     private boolean hold(long wanted) {
       long missing = wanted - held;
-      if (borrowSpare(missing + blockBytes)) {
-        held += missing + blockBytes;
+      long withBlock = missing + blockBytes;
+      if (borrowSpare(withBlock)) {
+        held += withBlock;
         return true;
       }
       if (borrow(missing, bytesMax)) {

@@ -1,6 +1,7 @@
 package dev.partita.http;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.http.socket.SocketTransport;
 import dev.partita.http.tls.ServerTls;
 import io.netty.channel.Channel;
@@ -24,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -234,6 +236,22 @@ public final class HttpServer implements AutoCloseable {
   /** How many requests were refused for lack of a thread, memory or a connection. */
   public long refusedRequests() {
     return loops.values().stream().mapToLong(ConnectionLoop::refusals).sum();
+  }
+
+  /**
+   * Lowers {@code bufferedBytesMax} to what {@code limit} returns, now and then every second. The
+   * longest request always fits.
+   *
+   * @param limit must not block
+   */
+  @Internal
+  public void limitBufferedBytes(LongSupplier limit) {
+    long bytesMax = configuration.bufferedBytesMax();
+    // Large bodies get three quarters, less what the event loops have borrowed in advance.
+    long bytesMin = Math.min(bytesMax, configuration.requestBytesMax() * 3L / 2);
+    Runnable resize = () -> budget.resize(Math.clamp(limit.getAsLong(), bytesMin, bytesMax));
+    resize.run();
+    var _ = eventLoops.scheduleWithFixedDelay(resize, 1, 1, TimeUnit.SECONDS);
   }
 
   /** The bytes currently charged to {@code bufferedBytesMax}. */

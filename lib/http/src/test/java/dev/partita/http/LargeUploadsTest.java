@@ -1,12 +1,14 @@
 package dev.partita.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class LargeUploadsTest {
@@ -15,6 +17,43 @@ class LargeUploadsTest {
   private final BlockingQueue<Runnable> waiting = new LinkedBlockingQueue<>();
   private final RequestHandler handler =
       (request, responder) -> waiting.add(() -> TestServer.echo(request, responder));
+
+  @Test
+  void aLoweredLimitAdmitsOneLongestBodyUntilItRisesAgain() throws Exception {
+    AtomicLong limit = new AtomicLong();
+    try (TestServer server =
+            new TestServer(
+                HttpServerConfiguration.builder()
+                    .requestBytesMax(BODY.length)
+                    .bufferedBytesMax(16 << 20),
+                handler);
+        WireClient first = server.connect();
+        WireClient second = server.connect()) {
+      server.server.limitBufferedBytes(limit::get);
+      first.post("/", "", BODY);
+      Runnable held = waiting.take();
+      assertFalse(isAdmitted(server, second));
+
+      limit.set(Long.MAX_VALUE);
+      while (!isAdmitted(server, second)) {
+        assertTrue(server.server.bufferedBytes() >= BODY.length);
+      }
+      held.run();
+      assertEquals(200, first.read().status());
+    }
+  }
+
+  private boolean isAdmitted(TestServer server, WireClient client) throws Exception {
+    long refused = server.server.refusedRequests();
+    client.post("/", "", BODY);
+    TestServer.await(
+        "a decision", () -> server.server.refusedRequests() > refused || !waiting.isEmpty());
+    Runnable admitted = waiting.poll();
+    if (admitted != null) {
+      admitted.run();
+    }
+    return client.read().status() == 200;
+  }
 
   @Test
   void afterAnOverflowLargeBodiesAreRefusedSoonerAndSlowlyUntilRefusalsEnd() throws Exception {

@@ -9,6 +9,7 @@ import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.backup.store.ParallelReads;
@@ -48,6 +49,7 @@ public final class BackupHost implements AutoCloseable {
   private volatile @Nullable BackupService service;
   private volatile Pools pools = Pools.OWN;
   private volatile ParallelReads reads = new ParallelReads();
+  private volatile HeapBudget heap = new HeapBudget();
   private boolean closed;
 
   /** What runs on top of the service. */
@@ -119,10 +121,11 @@ public final class BackupHost implements AutoCloseable {
     pools = others;
   }
 
-  /** Shares the limit of parallel reads with other hosts. Call it before {@link #start}. */
+  /** Shares these limits with other hosts. Call it before {@link #start}. */
   @Internal
-  public void shareReads(ParallelReads ofNode) {
-    reads = ofNode;
+  public void share(ParallelReads readsOfNode, HeapBudget heapOfNode) {
+    reads = readsOfNode;
+    heap = heapOfNode;
   }
 
   /** Resumes stored work whenever this node leads the metadata group. */
@@ -202,7 +205,8 @@ public final class BackupHost implements AutoCloseable {
               owners,
               calls,
               pools,
-              reads);
+              reads,
+              heap);
       present.start();
       service = present;
     }

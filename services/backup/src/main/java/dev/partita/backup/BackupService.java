@@ -11,6 +11,7 @@ import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.backup.store.ParallelReads;
@@ -80,7 +81,8 @@ public final class BackupService {
       TableOwners owners,
       BackupCalls calls,
       Pools pools,
-      ParallelReads reads) {
+      ParallelReads reads,
+      HeapBudget heap) {
     this.reads = reads;
     requests.allowCoreThreadTimeOut(true);
     this.owners = owners;
@@ -94,7 +96,8 @@ public final class BackupService {
             engine.serviceClock(),
             engine.clock(),
             this::wakeArchive,
-            this::recordProgress);
+            this::recordProgress,
+            heap);
     this.databases = new Databases(engine.systemTable(), stores);
     this.runner =
         new TaskRunner<>(

@@ -76,6 +76,13 @@ public final class TableBudget {
     return reservedBytes + catalogs.stream().mapToLong(TableCatalog::heapBytes).sum();
   }
 
+  /** What the stored tables are charged, including the deleted ones. Takes no lock. */
+  public long chargedBytes() {
+    return catalogs.stream()
+        .mapToLong(each -> each.heapBytes() + each.deletedTables().heapBytes())
+        .sum();
+  }
+
   /** The cause of a refusal, and its remedy. */
   public String explanation() {
     return "tables, indexes and partitions would need more than the %d MiB of heap that this server"

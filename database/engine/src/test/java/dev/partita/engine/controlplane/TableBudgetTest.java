@@ -136,6 +136,8 @@ class TableBudgetTest {
               .sorted()
               .toList());
       assertEquals(2 * DELETED_BYTES, region.node.catalog().deletedTables().heapBytes());
+      region.create("live");
+      assertEquals(TABLE_BYTES + 2 * DELETED_BYTES, budget.chargedBytes());
     }
   }
 }

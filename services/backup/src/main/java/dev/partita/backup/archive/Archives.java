@@ -3,6 +3,7 @@ package dev.partita.backup.archive;
 import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Records;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Clock;
 import dev.partita.base.Internal;
@@ -45,6 +46,7 @@ public final class Archives {
   private final Clock groupClock;
   private final Consumer<String> wake;
   private final ProgressRecorder progress;
+  private final HeapBudget heap;
 
   /** Asks the owner of a table to bring the record of its idle archive up to the object store. */
   @Internal
@@ -65,7 +67,7 @@ public final class Archives {
       ShiftableClock clock,
       Clock groupClock,
       Consumer<String> wake) {
-    this(table, stores, clock, groupClock, wake, (_, _) -> {});
+    this(table, stores, clock, groupClock, wake, (_, _) -> {}, new HeapBudget());
   }
 
   /**
@@ -80,7 +82,9 @@ public final class Archives {
       ShiftableClock clock,
       Clock groupClock,
       Consumer<String> wake,
-      ProgressRecorder progress) {
+      ProgressRecorder progress,
+      HeapBudget heap) {
+    this.heap = heap;
     this.progress = progress;
     this.records = new Records<>(table, ArchiveRecord.KIND, ArchiveRecord.class, _ -> 0);
     this.stores = stores;
@@ -91,6 +95,12 @@ public final class Archives {
 
   public Records<ArchiveRecord> records() {
     return records;
+  }
+
+  /** The heap for writing them, which all regions and accounts of a process share. */
+  @Internal
+  public HeapBudget heap() {
+    return heap;
   }
 
   public ArchiveFiles files(String id) {

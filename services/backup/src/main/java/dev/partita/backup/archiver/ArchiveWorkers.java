@@ -7,7 +7,6 @@ import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
-import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.metadata.Subscription;
@@ -54,8 +53,6 @@ public final class ArchiveWorkers implements AutoCloseable {
   final Parts parts;
   final IdleArchives idle;
   final StoredProgress storedProgress;
-  final HeapBudget followerHeap;
-  final HeapBudget maintenanceHeap;
   private final Workers followers;
   private final Workers maintenance;
   private final Map<String, Claim> claims = new ConcurrentHashMap<>();
@@ -80,8 +77,6 @@ public final class ArchiveWorkers implements AutoCloseable {
     Pools wide = parts.archives.isLocal() ? pools : pools.widened(REMOTE_THREADS_MAX);
     this.followers = new Workers("archive", threads, lifetime, wide);
     this.maintenance = new Workers("archive-maintenance", threads, lifetime, wide);
-    this.followerHeap = new HeapBudget(threads);
-    this.maintenanceHeap = new HeapBudget(threads);
   }
 
   /** Follows the subscriptions of a table that are not followed yet. Does not block. */

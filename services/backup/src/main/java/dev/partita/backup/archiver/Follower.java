@@ -161,7 +161,7 @@ final class Follower implements Workers.Step {
     }
     ArchiveWriter writer = archiver.writer(id);
     checkRuns(manifest);
-    try (HeapBudget.Share heap = archiver.workers().followerHeap.reserve()) {
+    try (HeapBudget.Share heap = archiver.workers().parts.archives().heap().reserve()) {
       List<Row> rows = new ArrayList<>();
       heap.shrinkTo(read(reader, writer, rows, !manifest.timeline().isRestorable()));
       return finish(manifest, closing, reader, writer, rows);

@@ -205,7 +205,7 @@ final class Maintenance implements Workers.Step {
     if (runs.isEmpty() && merges.isEmpty()) {
       return false;
     }
-    try (HeapBudget.Share heap = archiver.workers().maintenanceHeap.reserve()) {
+    try (HeapBudget.Share heap = reserveHeap()) {
       if (!runs.isEmpty()
           && (merges.isEmpty()
               || Run.totalBytes(runs) * OVERTAKING_RATIO
@@ -226,6 +226,10 @@ final class Maintenance implements Workers.Step {
       reportDamage(writer, failed);
       return false;
     }
+  }
+
+  private HeapBudget.Share reserveHeap() throws IOException {
+    return archiver.workers().parts.archives().heap().reserveForMaintenance();
   }
 
   private void discard(ArchiveFiles files, List<Run> replaced) throws IOException {
@@ -250,7 +254,7 @@ final class Maintenance implements Workers.Step {
       }
       scan = new BaseScan(writer, feed, manifest.timeline());
     }
-    try (var _ = archiver.workers().maintenanceHeap.reserve()) {
+    try (var _ = reserveHeap()) {
       if (scan.advance()) {
         scan = null;
         archiver.workers().wake(id);

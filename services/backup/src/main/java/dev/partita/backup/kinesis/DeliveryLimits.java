@@ -1,43 +1,43 @@
 package dev.partita.backup.kinesis;
 
+import dev.partita.backup.pool.HeapPermits;
 import dev.partita.base.Internal;
 import java.io.InterruptedIOException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** What all Kinesis deliveries of a process share: heap, and time for retries. Thread-safe. */
 @Internal
 public final class DeliveryLimits {
   /** A page of changes, a batch of their records, and the SDK's copies of it in Base64. */
-  static final long BYTES_PER_BATCH = 12L << 20;
+  static final int BYTES_PER_BATCH = 12 << 20;
 
   /** Attempts that fail get one part in this many of the time of one thread. */
   private static final int RETRY_SHARE = 2;
 
   private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
-  private final Semaphore batches;
+  private final HeapPermits heap;
   private long reservedNanos;
   private long reservedAtNanos;
 
   /** Limits for a share of the heap. One batch always fits. */
   public DeliveryLimits(long heapBytes) {
-    int count = Math.clamp(heapBytes / BYTES_PER_BATCH, 1, Integer.MAX_VALUE);
-    this.batches = new Semaphore(count, /* fair= */ true);
+    this(() -> heapBytes);
+  }
+
+  /** The same for a share that changes. */
+  public DeliveryLimits(LongSupplier heapBytes) {
+    this.heap = new HeapPermits(heapBytes, BYTES_PER_BATCH);
   }
 
   /** Waits until the heap for one batch is free. */
   void acquire() throws InterruptedIOException {
-    try {
-      batches.acquire();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
-    }
+    heap.acquire(BYTES_PER_BATCH);
   }
 
   void release() {
-    batches.release();
+    heap.release(BYTES_PER_BATCH);
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.partita.backup.pool;
 
 import java.io.InterruptedIOException;
-import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 
 /**
  * Bounds the heap of steps that upload rows. A step reserves the most that it can need, and returns
@@ -20,30 +20,49 @@ public final class HeapBudget {
   /** Rows, their block, its file, and the encrypted copy. */
   private static final int COPIES = 4;
 
-  private final Semaphore bytes;
+  private final HeapPermits all;
 
-  /** A budget for this many steps of the largest size. */
-  public HeapBudget(int steps) {
-    long total = (long) steps * STEP_BYTES_MAX + SPARE_BYTES;
-    this.bytes = new Semaphore(Math.clamp(total, 0, Integer.MAX_VALUE), /* fair= */ true);
+  /** Leaves a step to uploads of changes; if only one fits, they take turns with maintenance. */
+  private final HeapPermits maintenance;
+
+  /** A budget of a quarter of the heap. */
+  public HeapBudget() {
+    this(() -> Runtime.getRuntime().maxMemory() / 4);
   }
 
-  /** Waits for the share of a step. */
+  /** A budget that follows {@code bytesMax}. One step of the largest size always fits. */
+  public HeapBudget(LongSupplier bytesMax) {
+    int bytesMin = STEP_BYTES_MAX + SPARE_BYTES;
+    this.all = new HeapPermits(bytesMax, bytesMin);
+    this.maintenance = new HeapPermits(() -> bytesMax.getAsLong() - STEP_BYTES_MAX, bytesMin);
+  }
+
+  /** Waits for the share of a step that uploads changes. */
   public Share reserve() throws InterruptedIOException {
+    all.acquire(STEP_BYTES_MAX);
+    return new Share(/* isMaintenance= */ false);
+  }
+
+  /** Waits for the share of a scan or merge, which may take seconds. */
+  public Share reserveForMaintenance() throws InterruptedIOException {
+    maintenance.acquire(STEP_BYTES_MAX);
     try {
-      bytes.acquire(STEP_BYTES_MAX);
-      return new Share();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
+      all.acquire(STEP_BYTES_MAX);
+    } catch (InterruptedIOException interrupted) {
+      maintenance.release(STEP_BYTES_MAX);
+      throw interrupted;
     }
+    return new Share(/* isMaintenance= */ true);
   }
 
   /** The share of one step. */
   public final class Share implements AutoCloseable {
+    private final boolean isMaintenance;
     private int held = STEP_BYTES_MAX;
 
-    private Share() {}
+    private Share(boolean isMaintenance) {
+      this.isMaintenance = isMaintenance;
+    }
 
     /** Keeps only what rows of this size need. */
     public void shrinkTo(long rowBytes) {
@@ -51,7 +70,10 @@ public final class HeapBudget {
     }
 
     private void keep(int kept) {
-      bytes.release(held - kept);
+      all.release(held - kept);
+      if (isMaintenance) {
+        maintenance.release(held - kept);
+      }
       held = kept;
     }
 

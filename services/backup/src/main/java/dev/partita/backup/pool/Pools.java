@@ -31,7 +31,7 @@ public interface Pools {
 
   /**
    * Pools that may grow to {@code threadsMax}, for steps that mostly wait and have a {@link
-   * HeapBudget}. Shared threads do not grow, because their callers share no budget.
+   * HeapBudget}. Shared threads do not grow.
    */
   default Pools widened(int threadsMax) {
     return this;

@@ -2,11 +2,16 @@ package dev.partita.backup.pool;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class HeapBudgetTest {
-  private final HeapBudget budget = new HeapBudget(2);
+  private static final long TWO_STEPS = 45 << 20;
+
+  private final AtomicLong limit = new AtomicLong(TWO_STEPS);
+  private final HeapBudget budget = new HeapBudget(limit::get);
 
   @Test
   void smallStepsRunBesideLargeOnesAndAnotherLargeOneWaits() throws Exception {
@@ -17,14 +22,42 @@ class HeapBudgetTest {
     large.shrinkTo(12 << 20);
     budget.reserve();
 
-    FutureTask<HeapBudget.Share> third = new FutureTask<>(budget::reserve);
-    Thread thread = Thread.ofPlatform().daemon().start(third);
+    FutureTask<HeapBudget.Share> third = waiting(budget::reserve);
+    large.close();
+    third.get().close();
+  }
+
+  @Test
+  void maintenanceLeavesAStepToUploads() throws Exception {
+    HeapBudget.Share scan = budget.reserveForMaintenance();
+    FutureTask<HeapBudget.Share> next = waiting(budget::reserveForMaintenance);
+    budget.reserve();
+    scan.close();
+    next.get().close();
+  }
+
+  @Test
+  void aLoweredLimitLeavesOneStepForWhichUploadsAndMaintenanceTakeTurns() throws Exception {
+    HeapBudget.Share scan = budget.reserveForMaintenance();
+    limit.set(0);
+    FutureTask<HeapBudget.Share> nextScan = waiting(budget::reserveForMaintenance);
+    FutureTask<HeapBudget.Share> upload = waiting(budget::reserve);
+    scan.close();
+    upload.get().close();
+    nextScan.get();
+
+    limit.set(TWO_STEPS);
+    budget.reserve().close();
+  }
+
+  private static FutureTask<HeapBudget.Share> waiting(Callable<HeapBudget.Share> reservation)
+      throws InterruptedException {
+    FutureTask<HeapBudget.Share> task = new FutureTask<>(reservation);
+    Thread thread = Thread.ofPlatform().daemon().start(task);
     while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
       Thread.sleep(1);
     }
     assertEquals(Thread.State.WAITING, thread.getState());
-
-    large.close();
-    third.get().close();
+    return task;
   }
 }
