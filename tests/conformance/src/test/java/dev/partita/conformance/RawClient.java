@@ -88,7 +88,7 @@ public final class RawClient implements AutoCloseable {
   }
 
   /** Like {@link #post}, for an operation of DynamoDB Streams. */
-  Answer postToStreams(String operation, String body) {
+  public Answer postToStreams(String operation, String body) {
     return send(
         operation,
         body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),

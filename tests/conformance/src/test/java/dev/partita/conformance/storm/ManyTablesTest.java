@@ -2,28 +2,48 @@ package dev.partita.conformance.storm;
 
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.RawClient;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.access.RoleSessions;
+import dev.partita.conformance.dax.DaxProcesses;
+import dev.partita.testing.FreePorts;
+import dev.partita.testing.LoopbackServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
- * Uses the features of many tables while the object store and another region are down, and compares
- * the live heap with the shares of {@code memory}. Prints what each feature costs. {@code
- * -Dpartita.tables} sets the number of tables, and {@code -Dpartita.tables.mebibytes} the memory.
+ * Uses the features of many tables while the object store, Kinesis and another region are down, and
+ * compares the live heap with the shares of {@code memory}. Then fills the tables' share, and sends
+ * large requests. Prints what each feature costs. {@code -Dpartita.tables} sets the number of
+ * tables, and {@code -Dpartita.tables.mebibytes} the memory.
  */
 @DisabledIfSystemProperty(
     named = "partita.cluster",
@@ -43,9 +63,17 @@ class ManyTablesTest {
 
   private static final int TABLES_PER_REPLICA = 25;
   private static final int TABLES_PER_RECOVERY = 5;
+  private static final int TABLES_PER_SESSION = 5;
+
+  /** A 16th of each of the two regions' heap, at 128 KiB each. */
+  private static final long GRAPHS_MAX = HEAP_BYTES / 2 / 16 / (128 << 10);
+
+  private static final int VECTOR_TABLES = Math.clamp(GRAPHS_MAX + 2, 1, TABLES);
+  private static final int STRIKES = 2;
   private static final int ITEMS = 12;
   private static final int LONG_KEYS = 20_000;
   private static final int BATCH_KEYS = 100;
+  private static final String REGIONS = "--regions=us-east-1,eu-west-1";
   private static final String STREAM =
       "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_AND_OLD_IMAGES'}";
   private static final String INDEX =
@@ -56,12 +84,42 @@ class ManyTablesTest {
         'Projection':{'ProjectionType':'ALL'}}}]\
       """;
 
+  private static final String VECTOR_INDEX =
+      """
+      'VectorIndexUpdates':[{'Create':{'IndexName':'near','VectorAttribute':{'AttributeName':'v'},
+        'Dimensions':2,'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'ALL'}}}]\
+      """;
+
+  private final int daxPort = FreePorts.first(1);
   @TempDir private Path directory;
+  private HttpServer kinesis;
   private ProcessBuilder command;
   private ServerProcess server;
   private RawClient client;
   private long measuredBytes;
   private int writes;
+
+  @BeforeEach
+  void startKinesis() throws IOException {
+    kinesis =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.first(1)),
+            0,
+            "/",
+            exchange -> {
+              try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                exchange.sendResponseHeaders(200, 2);
+                exchange.getResponseBody().write(new byte[] {'{', '}'});
+              }
+            });
+    kinesis.start();
+  }
+
+  @AfterEach
+  void stopKinesis() {
+    kinesis.stop(0);
+  }
 
   @AfterEach
   void stop() {
@@ -72,34 +130,30 @@ class ManyTablesTest {
   }
 
   @Test
-  void theHeapStaysWithinItsSharesAndTheServerRestartsWhenItIsFull() throws IOException {
+  void theHeapStaysWithinItsSharesAndTheServerRestartsWhenItIsFull() throws Exception {
     Path store = Files.createDirectory(directory.resolve("store"));
-    command =
-        Installation.in(directory.resolve("partita"))
-            .start(
-                Storm.OPEN_FILES_MAX,
-                List.of(
-                    "--memory=" + MEBIBYTES + "M",
-                    "--data=" + directory.resolve("data"),
-                    "--object-store=" + store,
-                    "--regions=us-east-1,eu-west-1",
-                    "--durability=async",
-                    "--inspect",
-                    "--test-controls"));
+    command = install(store);
     start();
     long emptyBytes = measure("empty server").bytes();
 
     createTables();
+    addVectorIndexes();
+    addDestinations();
+    kinesis.stop(0);
     control("link", "'From':'us-east-1','To':'eu-west-1','State':'cut'");
     Files.move(store, directory.resolve("unmounted"));
     Files.createFile(store);
     useTables();
+    measure("writes during outages");
+    readStreams();
+    startSessions();
     readLongKeys();
-    LiveHeap used = measure("long keys, outages");
+    LiveHeap used = measure("long keys");
     System.out.println(used.largestClasses());
     assertTrue(
         used.bytes() - emptyBytes <= TABLES * TABLE_BYTES + CACHE_BYTES, used::largestClasses);
 
+    StormTables.create(client);
     int largeTables = createLargeTablesUntilRefused();
     stop();
     start();
@@ -110,9 +164,35 @@ class ManyTablesTest {
     }
     LiveHeap full = measure("restart with " + largeTables + " large tables");
     assertTrue(full.bytes() - emptyBytes <= HEAP_BYTES / 2 + CACHE_BYTES, full::largestClasses);
+    sendLargeRequests();
     assertEquals("LimitExceededException", createLarge("another").errorType());
     call("DeleteTable", "{'TableName':'large0'}");
     Patience.await("room for a table", () -> createLarge("another").status() == 200);
+
+    restartWithDax();
+    LiveHeap cached = readThroughDax();
+    assertTrue(cached.bytes() - emptyBytes <= HEAP_BYTES / 2 + CACHE_BYTES, cached::largestClasses);
+  }
+
+  private ProcessBuilder install(Path store) throws IOException {
+    ProcessBuilder installed =
+        Installation.in(directory.resolve("partita"))
+            .start(
+                Storm.OPEN_FILES_MAX,
+                List.of(
+                    "--memory=" + MEBIBYTES + "M",
+                    "--data=" + directory.resolve("data"),
+                    "--object-store=" + store,
+                    REGIONS,
+                    "--durability=async",
+                    "--kinesis-endpoint=http://127.0.0.1:" + kinesis.getAddress().getPort(),
+                    "--vector-graph-min=1",
+                    "--auth=warn",
+                    "--inspect",
+                    "--test-controls"));
+    installed.environment().keySet().removeIf(name -> name.startsWith("AWS_"));
+    installed.environment().putAll(LoopbackServer.ENVIRONMENT);
+    return installed;
   }
 
   private void start() {
@@ -160,6 +240,130 @@ class ManyTablesTest {
     measure("time to live, recovery, insights, replicas");
   }
 
+  private void addVectorIndexes() throws IOException {
+    IntStream.range(0, VECTOR_TABLES)
+        .parallel()
+        .forEach(table -> call("UpdateTable", table, VECTOR_INDEX));
+    IntStream.range(0, VECTOR_TABLES).forEach(this::awaitActive);
+    String search = "'IndexName':'near','SearchVector':[{'N':'0'},{'N':'0'}],'TopK':1";
+    // The JVM reports a little less heap than it was given.
+    long graphsMin = Math.min(VECTOR_TABLES, GRAPHS_MAX * 3 / 4);
+    Patience.await("complete graphs", () -> countGraphs("settled", " 1") >= graphsMin);
+    for (int table = 0; table < VECTOR_TABLES; table++) {
+      assertTrue(call("SearchVectors", table, search).contains("\"p\":{\"S\":\"0\"}"));
+    }
+    long graphs = countGraphs("ready", "");
+    assertTrue(graphs <= GRAPHS_MAX, graphs + " graphs");
+    measure(VECTOR_TABLES + " vector indexes with " + graphs + " graphs");
+  }
+
+  private long countGraphs(String metric, String ending) {
+    return client
+        .getFromAdmin("metrics")
+        .text()
+        .lines()
+        .filter(line -> line.startsWith("partita_vector_graph_" + metric) && line.endsWith(ending))
+        .count();
+  }
+
+  private void addDestinations() throws IOException {
+    String stream = "'StreamArn':'arn:aws:kinesis:us-east-1:000000000000:stream/changes'";
+    forEachTable(table -> call("EnableKinesisStreamingDestination", table, stream));
+    forEachTable(table -> {
+      String body = "{'TableName':'" + name(table) + "'}";
+      Patience.await(
+          "an active destination",
+          () -> call("DescribeKinesisStreamingDestination", body).contains("\"ACTIVE\""));
+    });
+    measure("Kinesis destinations");
+  }
+
+  /** Reads each shard with an iterator of its own. */
+  private void readStreams() throws IOException {
+    forEachTable(table -> {
+      String described = call("DescribeTable", "{'TableName':'" + name(table) + "'}");
+      String stream = "'StreamArn':'" + texts(described, "LatestStreamArn").getFirst() + "'";
+      List<String> shards = texts(callStreams("DescribeStream", stream), "ShardId");
+      assertFalse(shards.isEmpty());
+      for (String shard : shards) {
+        String position = ",'ShardIteratorType':'TRIM_HORIZON','ShardId':'" + shard + "'";
+        String iterator =
+            texts(callStreams("GetShardIterator", stream + position), "ShardIterator").getFirst();
+        callStreams("GetRecords", "'Limit':1,'ShardIterator':'" + iterator + "'");
+      }
+    });
+    measure("shard iterators");
+  }
+
+  private String callStreams(String operation, String members) {
+    RawClient.Answer answer = client.postToStreams(operation, "{" + members + "}");
+    assertEquals(200, answer.status(), answer::text);
+    return answer.text();
+  }
+
+  private static List<String> texts(String json, String member) {
+    return Pattern.compile("\"" + member + "\":\"([^\"]+)")
+        .matcher(json)
+        .results()
+        .map(found -> found.group(1))
+        .toList();
+  }
+
+  /** DAX serves only one region, and leaves the tables less than they have taken. */
+  private void restartWithDax() {
+    stop();
+    command.command().remove(REGIONS);
+    command.command().addAll(List.of("--dax", "--dax-port=" + daxPort));
+    start();
+  }
+
+  private LiveHeap readThroughDax() throws IOException {
+    Map<String, AttributeValue> key = Map.of("p", AttributeValue.fromS("0"));
+    try (DynamoDbClient dax = DaxProcesses.client(URI.create("dax://127.0.0.1:" + daxPort), 10)) {
+      forEachTable(
+          table -> assertTrue(dax.getItem(r -> r.tableName(name(table)).key(key)).hasItem()));
+    }
+    return measure("DAX");
+  }
+
+  private void startSessions() throws IOException {
+    RoleSessions sessions =
+        new RoleSessions(server.address(), directory.resolve("data/administrator.credentials"));
+    forEachTable(first ->
+        sessions.describe(
+            IntStream.range(first, first + TABLES_PER_SESSION)
+                .mapToObj(table -> name(table % TABLES))
+                .toList()));
+    measure("sessions");
+  }
+
+  /** Several kinds at once, which together need more than the requests' usual share. */
+  private void sendLargeRequests() throws Exception {
+    List<Callable<Object>> clients = new ArrayList<>();
+    for (Attack kind :
+        List.of(new LargeSets(), new ManyMaps(), new LargeItems(StormTables.LISTS, 10))) {
+      clients.add(() -> {
+        for (int strike = 0; strike < STRIKES; strike++) {
+          try (Connections connections = new Connections(server.address())) {
+            kind.strike(connections);
+          } catch (IOException cutOff) {
+            // The server may close the connection.
+          }
+        }
+        return kind;
+      });
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Object> each : threads.invokeAll(clients)) {
+        each.get();
+      }
+    }
+    assertTrue(server.isAlive(), () -> "it ended: " + server.output());
+    String item = "{'p':{'S':'0'},'large':{'S':'%s'}}".formatted("x".repeat(390_000));
+    call("PutItem", TABLES - 1, "'Item':" + item);
+    measure("large requests");
+  }
+
   private void awaitActive(int table) {
     Patience.await(
         name(table) + " is active",
@@ -173,8 +377,11 @@ class ManyTablesTest {
         join(
             ITEMS,
             item ->
-                "{'PutRequest':{'Item':{'p':{'S':'%d'},'g':{'S':'%d'},'n':{'N':'%d'}}}}"
-                    .formatted(item, item, writes));
+                """
+                {'PutRequest':{'Item':{'p':{'S':'%d'},'g':{'S':'%d'},'n':{'N':'%d'},
+                  'v':{'L':[{'N':'%d'},{'N':'0'}]}}}}\
+                """
+                    .formatted(item, item, writes, item));
     forEachTable(table -> {
       call("BatchWriteItem", "{'RequestItems':{'%s':[%s]}}".formatted(name(table), puts));
       call("GetItem", table, "'Key':{'p':{'S':'0'}}");
