@@ -16,7 +16,10 @@ import dev.partita.storage.WriteSet;
 import dev.partita.storage.format.DamagedValueException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * batch. Keys are read in slices, which bounds the old items in memory.
  */
 final class BatchEvaluator {
+  private static final int FEED_BYTES_MAX = 64 << 10;
   private static final int PREFETCH_KEYS_MAX = 64;
   private static final int BYTES_PER_WRITE_EXPECTED = 512;
 
@@ -101,6 +105,9 @@ final class BatchEvaluator {
       ArrayDeque<Taken> pending, List<Batch> inFlight, Runnable addLatecomers) {
     if (pending.getFirst().command() instanceof ControlCommand command) {
       Invariant.check(inFlight.isEmpty(), "a control command follows a batch in flight");
+      if (FeedEvaluator.sharesEntry(command)) {
+        return evaluateFeeds(pending);
+      }
       long began = time.monotonicNanos();
       Taken taken = pending.removeFirst();
       Batch batch = new Batch(store, state.transactions, new WriteSet(), List.of(), salts.next());
@@ -115,6 +122,37 @@ final class BatchEvaluator {
       return batch;
     }
     return evaluateData(pending, inFlight, addLatecomers);
+  }
+
+  /**
+   * Gives the feed commands of many tables one entry. None overtakes a command of its own table or
+   * another kind of control command, and none reads what another one here changes.
+   */
+  private Batch evaluateFeeds(ArrayDeque<Taken> pending) {
+    long began = time.monotonicNanos();
+    Batch batch = new Batch(store, state.transactions, new WriteSet(), List.of(), salts.next());
+    List<Taken> ended = new ArrayList<>();
+    List<Taken> skipped = new ArrayList<>();
+    Set<Integer> tables = new HashSet<>();
+    while (!pending.isEmpty()
+        && batch.writeSet.byteSize() < FEED_BYTES_MAX
+        && (pending.getFirst().command() instanceof DataCommand
+            || FeedEvaluator.sharesEntry(pending.getFirst().command()))) {
+      Taken taken = pending.removeFirst();
+      if (tables.add(taken.command().tableId())
+          && taken.command() instanceof ControlCommand command) {
+        batch.answer(command, control.evaluate(command, batch));
+        ended.add(taken);
+      } else {
+        skipped.add(taken);
+      }
+    }
+    skipped.reversed().forEach(pending::addFirst);
+    batch.finish();
+    long[] nanos = new long[ended.size()];
+    Arrays.fill(nanos, (time.monotonicNanos() - began) / nanos.length);
+    queue.ended(ended, nanos);
+    return batch;
   }
 
   private Batch evaluateData(

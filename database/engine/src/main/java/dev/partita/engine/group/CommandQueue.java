@@ -273,7 +273,9 @@ final class CommandQueue {
       bulk += CommandCost.isBulk(command) ? work : 0;
       count(flow.key(), command, work, -1);
       taken.add(new Taken(command, flow));
-      if (unitsMax != Long.MAX_VALUE && command instanceof GroupCommand.ControlCommand) {
+      if (unitsMax != Long.MAX_VALUE
+          && command instanceof GroupCommand.ControlCommand
+          && !FeedEvaluator.sharesEntry(command)) {
         return; // It needs an entry of its own, for which quiet commands would have to wait.
       }
     }

@@ -16,6 +16,12 @@ final class FeedEvaluator {
     this.clock = clock;
   }
 
+  /** Whether a command may share a log entry with those of other tables. It reads no store. */
+  static boolean sharesEntry(GroupCommand command) {
+    return command instanceof GroupCommand.CloseTime
+        || command instanceof GroupCommand.ConfirmChanges;
+  }
+
   Outcome close(GroupCommand.CloseTime command, Batch batch) {
     clock.observe(command.observed());
     long now = clock.next();

@@ -38,7 +38,7 @@ public sealed interface GroupCommand {
     List<byte[]> keys();
   }
 
-  /** A command on a partition as a whole, which makes a batch of its own. */
+  /** A command on a partition as a whole, which shares no batch with data commands. */
   sealed interface ControlCommand extends GroupCommand {
     @Override
     default int queuedBytes() {
