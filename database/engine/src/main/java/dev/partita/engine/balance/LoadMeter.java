@@ -15,6 +15,7 @@ import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.PartitionMap;
+import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.placement.GroupMembers;
@@ -51,6 +52,8 @@ public final class LoadMeter {
   private final Clock clock;
   private final Supplier<List<Long>> nodeBusyNanos;
   private Map<Integer, Watched> watched = new HashMap<>();
+
+  private record Live(int tableId, PartitionId id) {}
 
   /** The histories of a replica's partitions, since it began or ceased to lead. */
   private static final class Watched {
@@ -90,6 +93,7 @@ public final class LoadMeter {
     Map<Integer, Watched> next = new HashMap<>();
     List<Replica> reported = new ArrayList<>();
     List<Long> shared = nodeBusyNanos.get();
+    Map<ReplicationGroupId, List<Live>> byGroup = livePartitions();
     boolean isShortOfSpace = false;
     boolean hasHeadroom = true;
     for (int id : wanted) {
@@ -99,7 +103,7 @@ public final class LoadMeter {
         Watched last = watched.get(id);
         Watched watch = last == null || last.leads != leads ? new Watched(leads) : last;
         next.put(id, watch);
-        List<PartitionDescriptor> live = group.partitions().stream().filter(this::isLive).toList();
+        List<Live> live = byGroup.getOrDefault(group.id(), List.of());
         List<Long> busyNanos = new ArrayList<>(shared);
         busyNanos.addFirst(group.counts().busyNanos());
         sample(watch, live, busyNanos, periodMillis);
@@ -113,6 +117,21 @@ public final class LoadMeter {
         Runtime.getRuntime().availableProcessors(), isShortOfSpace, hasHeadroom, reported);
   }
 
+  /** From the catalog, because a follower would have to read and decode all its descriptors. */
+  private Map<ReplicationGroupId, List<Live>> livePartitions() {
+    Map<ReplicationGroupId, List<Live>> byGroup = new HashMap<>();
+    for (TableDescriptor table : catalog.allTables().values()) {
+      for (PartitionMap map : table.maps()) {
+        for (PartitionPlacement placement : map.partitions()) {
+          byGroup
+              .computeIfAbsent(placement.group(), _ -> new ArrayList<>())
+              .add(new Live(map.tableId(), placement.partition()));
+        }
+      }
+    }
+    return byGroup;
+  }
+
   /** Whether requests go to a partition: it is neither retired nor still being copied here. */
   private boolean isLive(PartitionDescriptor partition) {
     TableDescriptor table = catalog.owner(partition.tableId());
@@ -124,14 +143,13 @@ public final class LoadMeter {
             .equals(partition.id());
   }
 
-  private void sample(
-      Watched watch, List<PartitionDescriptor> live, List<Long> busyNanos, long periodMillis) {
+  private void sample(Watched watch, List<Live> live, List<Long> busyNanos, long periodMillis) {
     long now = clock.monotonicNanos();
     double seconds = (now - watch.sampledNanos) / 1e9;
     double period = periodMillis / 1e3;
     boolean isDue = watch.looks == 0 || seconds >= 0.75 * period;
     Map<PartitionId, LoadHistory> next = new HashMap<>();
-    for (PartitionDescriptor partition : live) {
+    for (Live partition : live) {
       double used = used(partition.id());
       LoadHistory history = watch.histories.get(partition.id());
       if (history == null) {
@@ -155,12 +173,12 @@ public final class LoadMeter {
     return meter == null ? 0 : meter.used(Access.WRITE) + meter.used(Access.READ) / READS_PER_WRITE;
   }
 
-  private Replica replica(ReplicationGroup group, Watched watch, List<PartitionDescriptor> live) {
+  private Replica replica(ReplicationGroup group, Watched watch, List<Live> live) {
     List<Part> parts = new ArrayList<>();
     double load = 0;
     double youngLoad = 0;
     long bytes = 0;
-    for (PartitionDescriptor partition : live) {
+    for (Live partition : live) {
       LoadHistory history = watch.histories.getOrDefault(partition.id(), new LoadHistory(0, 0));
       PartitionCounters counters = watch.leads ? group.counters(partition.id()) : null;
       long size = counters == null ? 0 : bytes(counters);
