@@ -3,6 +3,9 @@ package dev.partita.backup.store;
 import dev.partita.base.Internal;
 import java.net.URI;
 import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
@@ -64,7 +67,22 @@ public final class AwsClients {
                     .socketTimeout(idleTimeout)
                     .build(),
                 idleTimeout))
-        .overrideConfiguration(client -> retries.accept(client.apiCallTimeout(CALL_TIMEOUT)))
+        .overrideConfiguration(client ->
+            retries.accept(client.apiCallTimeout(CALL_TIMEOUT).scheduledExecutorService(timer())))
         .build();
+  }
+
+  /**
+   * The SDK's own timer keeps the cancelled timeout of every call, and wakes up for it. This one's
+   * thread ends when it is idle, so it needs no closing.
+   */
+  private static ScheduledExecutorService timer() {
+    ScheduledThreadPoolExecutor timer =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("aws-timer").factory());
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setKeepAliveTime(CALL_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    timer.allowCoreThreadTimeOut(true);
+    return timer;
   }
 }
