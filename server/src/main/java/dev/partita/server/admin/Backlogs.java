@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Summarizes the changes that are not yet archived, delivered or replicated. Thread-safe. */
 final class Backlogs {
   /** The threshold of the alerts on the same ages in {@code deploy/prometheus/alerts.yml}. */
-  private static final long STALLED_MILLIS = 60_000;
+  static final long STALLED_MILLIS = 60_000;
 
   /** Bounds the size of a status. */
   private static final int NAMES_MAX = 100;

@@ -86,7 +86,7 @@ public final class BackupRoutes implements AutoCloseable {
         ChangeConsumer.ARCHIVE,
         () -> {
           BackupService service = host.serviceIfStarted();
-          return service == null ? Map.of() : service.recoveryLagMillis();
+          return service == null ? Map.of() : service.recoveryLagMillis(Backlogs.STALLED_MILLIS);
         });
   }
 

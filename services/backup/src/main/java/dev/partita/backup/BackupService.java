@@ -252,10 +252,16 @@ public final class BackupService {
 
   /** The age of the latest restorable time of each table that this node owns. */
   public Map<String, Long> recoveryLagMillis() {
+    return recoveryLagMillis(Long.MIN_VALUE);
+  }
+
+  /** At least the largest of these, and all above {@code millisMin}, which is cheaper. */
+  @Internal
+  public Map<String, Long> recoveryLagMillis(long millisMin) {
     LeaderWork present = runner.current();
-    Map<String, Long> lags = new TreeMap<>(owned.archives.recoveryLagMillis());
+    Map<String, Long> lags = new TreeMap<>(owned.archives.recoveryLagMillis(millisMin));
     if (present != null) {
-      lags.putAll(present.archiver.recoveryLagMillis());
+      lags.putAll(present.archiver.recoveryLagMillis(millisMin));
     }
     return lags;
   }

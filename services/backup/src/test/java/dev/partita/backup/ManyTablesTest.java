@@ -30,14 +30,20 @@ class ManyTablesTest {
 
   private final AtomicLong uploadedBytes = new AtomicLong();
   private final AtomicLong databaseBytes = new AtomicLong();
+  private final AtomicLong rejected = new AtomicLong();
   private final SteppedPools pools = new SteppedPools();
   private final List<String> ids = new ArrayList<>();
   private volatile boolean isDown;
+
+  /** Holds back first scans, which need the record of the database. */
+  private volatile boolean isDatabaseDown;
+
   private final MemoryStore store =
       new MemoryStore() {
         @Override
         public String put(String key, byte[] content, int length) throws IOException {
-          if (isDown) {
+          if (isDown || (isDatabaseDown && key.startsWith("databases/"))) {
+            rejected.incrementAndGet();
             throw new IOException("the store rejects uploads");
           }
           uploadedBytes.addAndGet(length);
@@ -214,6 +220,49 @@ class ManyTablesTest {
           backups.service.archives().list(each -> each.timeline().isRestorable()).size();
       assertTrue(restorable < recorded, "an archive needs the record of its table");
     }
+    assertAllAdvance();
+  }
+
+  @Test
+  void aStatusLooksOnlyAtTheTablesThatAreFurthestBehind() throws IOException {
+    growIdleTo(100);
+    Map<String, Long> current = backups.service.recoveryLagMillis(60_000);
+    assertTrue(!current.isEmpty() && current.size() < 20, current::toString);
+
+    isDown = true;
+    pass(70);
+    assertEquals(100, backups.service.recoveryLagMillis(60_000).size());
+  }
+
+  @Test
+  void failingArchivesRetryInTurnAndAllRecover() throws IOException {
+    growIdleTo(500);
+    isDown = true;
+    for (int table = 0; table < ids.size(); table++) {
+      backups.send(
+          "PutItem", "{'TableName':'table" + table + "','Item':{'p':{'S':'a'},'c':{'N':'1'}}}");
+    }
+    pass(20);
+    long before = rejected.get();
+    pass(20);
+    long uploads = rejected.get() - before;
+    assertTrue(uploads <= 20 * 60, uploads + " uploads in 20 s");
+
+    isDown = false;
+    pass(70);
+    assertAllAdvance();
+  }
+
+  @Test
+  void aTableThatWaitsForItsFirstScanUploadsNothing() throws IOException {
+    isDatabaseDown = true;
+    growIdleTo(20);
+    long before = uploadedBytes.get();
+    pass(30);
+    assertEquals(before, uploadedBytes.get());
+
+    isDatabaseDown = false;
+    pass(90);
     assertAllAdvance();
   }
 

@@ -9,6 +9,7 @@ import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.pool.Pools;
 import dev.partita.base.HybridLogicalClock;
+import dev.partita.base.Internal;
 import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwners;
@@ -53,6 +54,7 @@ public final class ArchiveWorkers implements AutoCloseable {
   final Parts parts;
   final IdleArchives idle;
   final StoredProgress storedProgress;
+  private final PacedRetries retries;
   private final Workers followers;
   private final Workers maintenance;
   private final Map<String, Claim> claims = new ConcurrentHashMap<>();
@@ -70,6 +72,7 @@ public final class ArchiveWorkers implements AutoCloseable {
   public ArchiveWorkers(
       Parts parts, int threads, Ownership lifetime, TableOwners owners, Pools pools) {
     this.parts = parts;
+    this.retries = new PacedRetries(parts.engine.clock());
     this.storedProgress = new StoredProgress(parts.archives, this::monotonicMillis);
     this.idle =
         new IdleArchives(
@@ -93,11 +96,12 @@ public final class ArchiveWorkers implements AutoCloseable {
             id,
             ownership,
             () ->
-                new Follower(
-                    new OwnedArchives(this, ownership),
-                    ownership.feed(table),
-                    table.tableId(),
-                    id));
+                retries.paced(
+                    new Follower(
+                        new OwnedArchives(this, ownership),
+                        ownership.feed(table),
+                        table.tableId(),
+                        id)));
         if (table.status() == TableStatus.DELETING) {
           wake(id);
         }
@@ -146,7 +150,9 @@ public final class ArchiveWorkers implements AutoCloseable {
 
   void maintain(TableOwnership ownership, String id) {
     maintenance.ensure(
-        id, ownership, () -> new Maintenance(new OwnedArchives(this, ownership), id));
+        id,
+        ownership,
+        () -> retries.paced(new Maintenance(new OwnedArchives(this, ownership), id)));
     maintenance.wake(id);
   }
 
@@ -197,13 +203,26 @@ public final class ArchiveWorkers implements AutoCloseable {
 
   /** The age of the latest restorable time, by table name. Does not block. */
   public Map<String, Long> recoveryLagMillis() {
+    return recoveryLagMillis(Long.MIN_VALUE);
+  }
+
+  /** At least the largest lag, and all above {@code millisMin}. Looks up only their tables. */
+  @Internal
+  public Map<String, Long> recoveryLagMillis(long millisMin) {
     Map<String, Long> lags = new TreeMap<>();
-    restorable.forEach((tableId, latest) -> {
-      TableDescriptor table = recovering(tableId, latest);
+    long now = monotonicMillis();
+    long largest = Long.MIN_VALUE;
+    for (var latest : restorable.entrySet()) {
+      long lag = Math.max(0, now - latest.getValue().millis);
+      TableDescriptor table =
+          lag > Math.min(largest, millisMin)
+              ? recovering(latest.getKey(), latest.getValue())
+              : null;
       if (table != null) {
-        lags.put(table.name(), monotonicMillis() - latest.millis);
+        lags.put(table.name(), lag);
+        largest = Math.max(largest, lag);
       }
-    });
+    }
     return lags;
   }
 

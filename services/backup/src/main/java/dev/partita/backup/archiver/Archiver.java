@@ -10,6 +10,7 @@ import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
 import dev.partita.backup.pool.Pools;
+import dev.partita.base.Internal;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.Subscription;
@@ -196,6 +197,12 @@ public final class Archiver implements AutoCloseable {
   /** The age of the latest restorable time, by the names of the tables it owns. Does not block. */
   public Map<String, Long> recoveryLagMillis() {
     return workers.recoveryLagMillis();
+  }
+
+  /** At least the largest of these, and all above {@code millisMin}. */
+  @Internal
+  public Map<String, Long> recoveryLagMillis(long millisMin) {
+    return workers.recoveryLagMillis(millisMin);
   }
 
   /** Brings the record of an idle archive that it owns up to the object store. */

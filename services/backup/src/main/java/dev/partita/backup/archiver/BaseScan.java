@@ -4,6 +4,7 @@ import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.RunWriter;
 import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.pool.HeapBudget;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -37,7 +38,7 @@ final class BaseScan {
   }
 
   /** Scans one slice; true when the base is complete. After a failure, create a new scan. */
-  boolean advance() throws IOException {
+  boolean advance(HeapBudget.Share heap) throws IOException {
     TableDescriptor table = feed.table();
     long bytes = 0;
     do {
@@ -48,8 +49,10 @@ final class BaseScan {
       }
       next = page.next();
     } while (next != null && bytes < SLICE_BYTES);
+    heap.shrinkTo(bytes);
     List<Run> parts = new ArrayList<>(resumed.parts());
     parts.add(part.flush());
+    heap.shrinkTo(0);
     if (next != null) {
       Timeline.Scan progress = new Timeline.Scan(resumed.start(), parts, next);
       writer.change(timeline -> timeline.with(progress));

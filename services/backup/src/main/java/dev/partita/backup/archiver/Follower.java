@@ -40,6 +40,7 @@ final class Follower implements Workers.Step {
   /** The last moment of a table that is being deleted; 0 before. */
   private long finalTime;
 
+  private long maintainedMillis;
   private boolean hasStarted;
   private boolean isUrgent;
   private @Nullable Offer offer;
@@ -115,11 +116,16 @@ final class Follower implements Workers.Step {
     if (waiting != null && !isUrgent) {
       return publish(waiting);
     }
-    archiver.maintain(id);
+    long beganMillis = archiver.workers().monotonicMillis();
+    maintainIfDue(manifest);
     if (table.status() == TableStatus.DELETING && finalTime == 0) {
       finalTime = feed.cut();
     }
     archiver.observe(tableId, manifest);
+    if (finalTime == 0 && manifest.timeline().bases().isEmpty() && feed.changes(id).isAtEnd()) {
+      // Closing time is of no use before the first scan, which wakes this task.
+      return INTERVAL_MILLIS;
+    }
     Manifest next = upload(manifest);
     archiver.observe(tableId, next);
     if (next.state() != Manifest.State.OPEN) {
@@ -137,7 +143,19 @@ final class Follower implements Workers.Step {
     if (offer != null) {
       return 0;
     }
-    return sealing ? SEALING_MILLIS : INTERVAL_MILLIS;
+    long tookMillis = archiver.workers().monotonicMillis() - beganMillis;
+    return sealing ? SEALING_MILLIS : Math.max(INTERVAL_MILLIS / 2, INTERVAL_MILLIS - tookMillis);
+  }
+
+  /** Maintenance has its own timer, which stops while the table is idle and ignores clock steps. */
+  private void maintainIfDue(Manifest manifest) {
+    long now = archiver.clock().wallMillis();
+    if (isUrgent
+        || !manifest.timeline().isRestorable()
+        || Math.abs(now - maintainedMillis) >= Maintenance.IDLE_MILLIS) {
+      maintainedMillis = now;
+      archiver.maintain(id);
+    }
   }
 
   /** The latest restorable time advances only after the store has it. */

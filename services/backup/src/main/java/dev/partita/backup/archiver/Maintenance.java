@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** The slow work on one archive: retention, compaction, bases and deletion. */
 final class Maintenance implements Workers.Step {
   private static final Logger LOGGER = LoggerFactory.getLogger(Maintenance.class);
-  private static final long IDLE_MILLIS = 60_000;
+  static final long IDLE_MILLIS = 60_000;
   private static final long PINNED_MILLIS = 1_000;
 
   /**
@@ -254,8 +254,8 @@ final class Maintenance implements Workers.Step {
       }
       scan = new BaseScan(writer, feed, manifest.timeline());
     }
-    try (var _ = reserveHeap()) {
-      if (scan.advance()) {
+    try (HeapBudget.Share heap = reserveHeap()) {
+      if (scan.advance(heap)) {
         scan = null;
         archiver.workers().wake(id);
       }

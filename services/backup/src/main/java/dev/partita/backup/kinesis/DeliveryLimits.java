@@ -1,9 +1,9 @@
 package dev.partita.backup.kinesis;
 
 import dev.partita.backup.pool.HeapPermits;
+import dev.partita.backup.pool.RetryTurns;
 import dev.partita.base.Internal;
 import java.io.InterruptedIOException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** What all Kinesis deliveries of a process share: heap, and time for retries. Thread-safe. */
@@ -15,11 +15,8 @@ public final class DeliveryLimits {
   /** Attempts that fail get one part in this many of the time of one thread. */
   private static final int RETRY_SHARE = 2;
 
-  private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
-
   private final HeapPermits heap;
-  private long reservedNanos;
-  private long reservedAtNanos;
+  private final RetryTurns retries = new RetryTurns();
 
   /** Limits for a share of the heap. One batch always fits. */
   public DeliveryLimits(long heapBytes) {
@@ -46,11 +43,7 @@ public final class DeliveryLimits {
    *
    * @return the nanoseconds until its turn
    */
-  synchronized long reserveRetry(long nowNanos, long attemptNanos) {
-    long elapsed = Math.max(0, nowNanos - reservedAtNanos);
-    long wait = Math.max(0, reservedNanos - elapsed);
-    reservedAtNanos = nowNanos;
-    reservedNanos = Math.min(RETRY_NANOS_MAX, wait + RETRY_SHARE * attemptNanos);
-    return wait;
+  long reserveRetry(long nowNanos, long attemptNanos) {
+    return retries.reserve(nowNanos, RETRY_SHARE * attemptNanos);
   }
 }

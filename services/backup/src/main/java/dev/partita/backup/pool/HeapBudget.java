@@ -22,7 +22,7 @@ public final class HeapBudget {
 
   private final HeapPermits all;
 
-  /** Leaves a step to uploads of changes; if only one fits, they take turns with maintenance. */
+  /** Leaves a step to uploads of changes, so that a slow scan cannot stop them. */
   private final HeapPermits maintenance;
 
   /** A budget of a quarter of the heap. */
@@ -30,10 +30,12 @@ public final class HeapBudget {
     this(() -> Runtime.getRuntime().maxMemory() / 4);
   }
 
-  /** A budget that follows {@code bytesMax}. One step of the largest size always fits. */
+  /**
+   * A budget that follows {@code bytesMax}. An upload and a scan of the largest size always fit.
+   */
   public HeapBudget(LongSupplier bytesMax) {
     int bytesMin = STEP_BYTES_MAX + SPARE_BYTES;
-    this.all = new HeapPermits(bytesMax, bytesMin);
+    this.all = new HeapPermits(bytesMax, STEP_BYTES_MAX + bytesMin);
     this.maintenance = new HeapPermits(() -> bytesMax.getAsLong() - STEP_BYTES_MAX, bytesMin);
   }
 

@@ -37,17 +37,18 @@ class HeapBudgetTest {
   }
 
   @Test
-  void aLoweredLimitLeavesOneStepForWhichUploadsAndMaintenanceTakeTurns() throws Exception {
-    HeapBudget.Share scan = budget.reserveForMaintenance();
+  void aLoweredLimitStillHasRoomForAnUploadBesideAScan() throws Exception {
+    limit.set(2 * TWO_STEPS);
+    HeapBudget.Share first = budget.reserveForMaintenance();
+    HeapBudget.Share second = budget.reserveForMaintenance();
     limit.set(0);
-    FutureTask<HeapBudget.Share> nextScan = waiting(budget::reserveForMaintenance);
     FutureTask<HeapBudget.Share> upload = waiting(budget::reserve);
-    scan.close();
+    first.close();
     upload.get().close();
-    nextScan.get();
 
-    limit.set(TWO_STEPS);
-    budget.reserve().close();
+    FutureTask<HeapBudget.Share> nextScan = waiting(budget::reserveForMaintenance);
+    second.close();
+    nextScan.get().close();
   }
 
   private static FutureTask<HeapBudget.Share> waiting(Callable<HeapBudget.Share> reservation)

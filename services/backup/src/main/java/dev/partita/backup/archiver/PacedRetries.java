@@ -1,0 +1,63 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.job.Workers;
+import dev.partita.backup.pool.RetryTurns;
+import dev.partita.base.Clock;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Limits the rate at which the tasks of all archives retry during an outage. Thread-safe. */
+final class PacedRetries {
+  private static final Logger LOGGER = LoggerFactory.getLogger(PacedRetries.class);
+  private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Shorter waits end within a task's own backoff, during which it logs its failures itself. */
+  private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long MUTED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final RetryTurns turns = new RetryTurns();
+  private final Clock clock;
+  private long mutedUntilNanos;
+
+  PacedRetries(Clock clock) {
+    this.clock = clock;
+    this.mutedUntilNanos = clock.monotonicNanos();
+  }
+
+  /** A step that waits for its turn after each failure. */
+  Workers.Step paced(Workers.Step step) {
+    return new Workers.Step() {
+      private long turnNanos = clock.monotonicNanos();
+
+      @Override
+      public long run() throws IOException {
+        long waitNanos = turnNanos - clock.monotonicNanos();
+        if (waitNanos > 0) {
+          return Math.ceilDiv(waitNanos, TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        try {
+          return step.run();
+        } catch (IOException failed) {
+          turnNanos = reserve(failed);
+          throw failed;
+        }
+      }
+    };
+  }
+
+  private synchronized long reserve(IOException failed) {
+    long now = clock.monotonicNanos();
+    long waitNanos = turns.reserve(now, TURN_NANOS);
+    if (waitNanos < LONG_WAIT_NANOS) {
+      return now;
+    }
+    if (now - mutedUntilNanos >= 0) {
+      mutedUntilNanos = now + MUTED_NANOS;
+      LOGGER.warn("Many archives are failing, and retry in turn: {}", failed.toString());
+    }
+    return now + waitNanos;
+  }
+}
