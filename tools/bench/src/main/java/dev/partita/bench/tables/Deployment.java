@@ -23,6 +23,9 @@ final class Deployment {
   private static final String CREDENTIALS =
       "-Daws.accessKeyId=bench -Daws.secretAccessKey=bench -Daws.disableEc2Metadata=true";
 
+  private static final int SECTOR_BYTES = 512;
+  private static final int SECTORS_WRITTEN = 6;
+
   final SimulatedService store;
   final KinesisSink kinesis;
   private final TablesBenchmark.Settings settings;
@@ -166,8 +169,20 @@ final class Deployment {
     return uses().stream().mapToLong(use -> use.cpuTime().toNanos()).sum();
   }
 
+  /**
+   * What the device of the data has written for any process; NaN if Linux does not report it. A
+   * process's own counter charges a whole folio of the page cache, up to 2 MiB, for a small write.
+   */
   private double diskBytes() {
-    return uses().stream().mapToDouble(ProcessUse::diskBytesWritten).sum();
+    try {
+      long device = (Long) Files.getAttribute(processes.directory(), "unix:dev");
+      long major = (device >> 8) & 0xfff;
+      long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
+      String counters = Files.readString(Path.of("/sys/dev/block", major + ":" + minor, "stat"));
+      return SECTOR_BYTES * Double.parseDouble(counters.strip().split(" +", -1)[SECTORS_WRITTEN]);
+    } catch (IOException | UnsupportedOperationException unavailable) {
+      return Double.NaN;
+    }
   }
 
   private List<ProcessUse> uses() {

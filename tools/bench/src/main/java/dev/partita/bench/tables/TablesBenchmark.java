@@ -93,8 +93,11 @@ public final class TablesBenchmark {
       measureBackup(FEW_BACKUPS);
       growTo(Math.ceilDiv(settings.tables, 10));
       measureStatus();
-      growTo(settings.tables);
-      measureLag(Math.ceilDiv(settings.tables, 5));
+      growTo(Math.ceilDiv(settings.tables, 5));
+      measureLag(tables.count());
+      if (!settings.rows.equals(Set.of(Row.LAG))) {
+        growTo(settings.tables);
+      }
       measureIdleness();
       measureStatus();
       measureOutage();
