@@ -31,7 +31,8 @@ final class Tables {
       'BillingMode':'PAY_PER_REQUEST',
       'AttributeDefinitions':[{'AttributeName':'pk','AttributeType':'S'},
         {'AttributeName':'sk','AttributeType':'S'},{'AttributeName':'g','AttributeType':'S'}],
-      'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'},{'AttributeName':'sk','KeyType':'RANGE'}],
+      'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'},
+        {'AttributeName':'sk','KeyType':'RANGE'}],
       'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_AND_OLD_IMAGES'},
       'GlobalSecondaryIndexes':[{'IndexName':'byG','Projection':{'ProjectionType':'ALL'},
         'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]}]\
@@ -279,7 +280,10 @@ final class Tables {
         () -> {
           Endpoint node =
               new Endpoint(
-                  deployment.address(turn.getAndIncrement()), "us-east-1", Optional.empty());
+                  deployment.address(turn.getAndIncrement()),
+                  "us-east-1",
+                  Optional.empty(),
+                  Optional.empty());
           last[0] = new ApiClient(node).send(operation, body.replace('\'', '"'));
           boolean isRetryable = last[0].status() == 503;
           retries.addAndGet(isRetryable ? 1 : 0);
