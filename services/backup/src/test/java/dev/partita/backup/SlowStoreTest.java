@@ -3,6 +3,7 @@ package dev.partita.backup;
 import static dev.partita.backup.MemoryBackups.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Run;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.MemoryStore;
@@ -11,6 +12,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -22,10 +24,18 @@ class SlowStoreTest {
   private final AtomicInteger waiting = new AtomicInteger();
   private final CountDownLatch responses = new CountDownLatch(1);
   private volatile boolean isSlow;
+  private volatile Semaphore gate;
   private final MemoryStore store =
       new MemoryStore() {
         @Override
         public String put(String key, byte[] content, int length) throws IOException {
+          if (gate != null && key.startsWith("data/")) {
+            try {
+              gate.acquire();
+            } catch (InterruptedException interrupted) {
+              throw new InterruptedIOException();
+            }
+          }
           if (isSlow && key.startsWith("data/")) {
             waiting.incrementAndGet();
             try {
@@ -42,6 +52,41 @@ class SlowStoreTest {
   SlowStoreTest() throws Exception {}
 
   @Test
+  void aWrittenTableDeletesItsReplacedManifestsTogetherWhenTheWritesEnd() throws Exception {
+    String id = backups.createWithRecovery("table", 1);
+    Archives archives = backups.service.archives();
+    await(() -> archives.own(id) != null && archives.own(id).timeline().isRestorable());
+    // The follower holds the upload of a change until the next one is written.
+    int uploads = 3;
+    gate = new Semaphore(0);
+    put("table", 0);
+    backups.service.archiver().wake(id);
+    await(gate::hasQueuedThreads);
+    store.requests.clear();
+    for (int upload = 1; upload <= uploads; upload++) {
+      put("table", upload);
+      backups.service.archiver().wake(id);
+      gate.release();
+      int stored = upload;
+      await(
+          () -> archives.own(id).timeline().changes().size() == stored && gate.hasQueuedThreads());
+    }
+    assertEquals(
+        List.of(), store.requests.stream().filter(each -> each.startsWith("DELETE")).toList());
+    assertEquals(uploads, archives.files(id).readManifest().timeline().changes().size());
+
+    gate.release();
+    await(() -> archives.own(id).timeline().changes().size() == uploads + 1);
+    await(() -> archives.files(id).listManifests().size() == 1);
+  }
+
+  private void put(String table, int item) {
+    backups.send(
+        "PutItem",
+        "{'TableName':'%s','Item':{'p':{'S':'a'},'c':{'N':'%d'}}}".formatted(table, item));
+  }
+
+  @Test
   void theSmallUploadsOfManyTablesWaitForTheStoreTogether() throws Exception {
     List<String> ids = new ArrayList<>();
     for (int table = 0; table < TABLES; table++) {
@@ -52,9 +97,7 @@ class SlowStoreTest {
 
     isSlow = true;
     for (int table = 0; table < TABLES; table++) {
-      backups.send(
-          "PutItem",
-          "{'TableName':'table%d','Item':{'p':{'S':'a'},'c':{'N':'1'}}}".formatted(table));
+      put("table" + table, 1);
       backups.service.archiver().wake(ids.get(table));
     }
     await(() -> waiting.get() == TABLES);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the followers and the maintenance of the archives whose tables this node owns. */
 public final class ArchiveWorkers implements AutoCloseable {
-  /** An upload takes three requests. At 100 ms each, these threads serve 800 tables in a round. */
+  /** An upload takes two requests. At 100 ms each, these threads serve 1,000 tables in a round. */
   private static final int REMOTE_THREADS_MAX = 48;
 
   private record Claim(ArchiveWriter writer, TableOwnership ownership) {}

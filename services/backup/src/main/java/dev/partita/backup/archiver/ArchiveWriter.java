@@ -12,6 +12,7 @@ import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.base.RandomSource;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -25,12 +26,17 @@ import org.jspecify.annotations.Nullable;
  * the record is updated, which fails if another leader has claimed the archive since.
  */
 final class ArchiveWriter {
+  private static final int REPLACED_MAX = 16;
+
   private final Archives archives;
   private final String id;
   private final long token = (RandomSource.SYSTEM.nextLong() >>> 1) | 1;
   private volatile boolean deposed;
   private boolean verified;
   private long commits;
+
+  /** Older manifests that are still in the store. A sweep deletes those that get lost here. */
+  private final List<String> replaced = new ArrayList<>();
 
   /** The last commit; null if the store's newest manifest may differ from it. */
   private volatile @Nullable ArchiveRecord stored;
@@ -92,7 +98,7 @@ final class ArchiveWriter {
                       Math.max(newest, present.version()),
                       present.copy());
                 });
-        commit(UnaryOperator.identity());
+        commit(UnaryOperator.identity(), /* defersDeletion= */ false);
       }
     }
     verified = true;
@@ -112,20 +118,26 @@ final class ArchiveWriter {
       writer.add(row);
     }
     Run run = writer.flush();
-    return commit(manifest ->
-            manifest.state() != Manifest.State.OPEN
-                ? manifest
-                : change.apply(manifest.with(manifest.timeline().with(run, List.of()))))
+    // More changes are likely, and one request then deletes all their manifests.
+    boolean defersDeletion = !rows.isEmpty() && !archives.isLocal();
+    return commit(
+            manifest ->
+                manifest.state() != Manifest.State.OPEN
+                    ? manifest
+                    : change.apply(manifest.with(manifest.timeline().with(run, List.of()))),
+            defersDeletion)
         .manifest();
   }
 
   void change(UnaryOperator<Timeline> change) throws IOException {
-    commit(manifest -> manifest.with(change.apply(manifest.timeline())));
+    commit(
+        manifest -> manifest.with(change.apply(manifest.timeline())), /* defersDeletion= */ false);
   }
 
-  private synchronized ArchiveRecord commit(UnaryOperator<Manifest> change) throws IOException {
+  private synchronized ArchiveRecord commit(UnaryOperator<Manifest> change, boolean defersDeletion)
+      throws IOException {
     forgetStored();
-    Set<String> replaced = new HashSet<>();
+    Set<String> copies = new HashSet<>();
     ArchiveRecord committed =
         archives
             .records()
@@ -134,18 +146,24 @@ final class ArchiveWriter {
                 record -> {
                   checkOwner(record);
                   if (record.copy() != null) {
-                    replaced.add(record.copy());
+                    copies.add(record.copy());
                   }
                   Manifest next = change.apply(record.manifest());
                   long version = record.version() + 1;
                   String copy = files().writeManifest(next, version);
                   // After a conflict, this copy would hide the next one, which has its version.
-                  replaced.add(copy);
+                  copies.add(copy);
                   return new ArchiveRecord(next, token, version, copy);
                 });
-    replaced.remove(committed.copy());
-    for (String key : replaced) {
-      files().store().delete(key);
+    copies.remove(committed.copy());
+    replaced.addAll(copies);
+    if (!defersDeletion
+        || replaced.size() >= REPLACED_MAX
+        || committed.manifest().state() != Manifest.State.OPEN
+        || copies.stream().anyMatch(key -> ArchiveFiles.version(key) >= committed.version())) {
+      List<String> keys = List.copyOf(replaced);
+      replaced.clear();
+      files().store().deleteAll(keys);
     }
     // A deposed leader may still upload a manifest with the version of the first commit.
     stored = ++commits > 1 ? committed : null;

@@ -43,6 +43,10 @@ final class Follower implements Workers.Step {
   private long maintainedMillis;
   private boolean hasStarted;
   private boolean isUrgent;
+
+  /** Whether the last upload had changes. One empty round does not make a table idle. */
+  private boolean wasWritten;
+
   private @Nullable Offer offer;
 
   /** The progress of an idle table that waits for a shared upload. */
@@ -224,7 +228,11 @@ final class Follower implements Workers.Step {
     TableDescriptor table = feed.table();
     UnaryOperator<Manifest> change =
         present -> close(present.with(closing.apply(present.timeline())), table, reader);
-    if (rows.isEmpty() && !isUrgent && finalTime == 0 && manifest.timeline().isRestorable()) {
+    if (rows.isEmpty()
+        && !wasWritten
+        && !isUrgent
+        && finalTime == 0
+        && manifest.timeline().isRestorable()) {
       // Closing may have recorded a skew.
       Manifest present = Objects.requireNonNullElse(archiver.archives().own(id), manifest);
       ProgressFile.Entry entry = writer.progressTo(change.apply(present));
@@ -253,6 +261,7 @@ final class Follower implements Workers.Step {
       throws IOException {
     rows.sort(Row.ORDER);
     Manifest manifest = writer.append(rows, change);
+    wasWritten = !rows.isEmpty();
     reader.confirm();
     rows.clear();
     if (!Compaction.pick(manifest.timeline(), List.of()).isEmpty()) {

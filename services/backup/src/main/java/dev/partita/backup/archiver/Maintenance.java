@@ -236,7 +236,7 @@ final class Maintenance implements Workers.Step {
     if (archiver.isBeingRead(id)) {
       hasGarbage = true;
     } else {
-      files.delete(files.keys(replaced));
+      files.store().deleteAll(files.keys(replaced));
     }
   }
 

@@ -144,4 +144,10 @@ final class EncryptedStore implements ObjectStore {
     forget(key);
     store.delete(key);
   }
+
+  @Override
+  public void deleteAll(List<String> keys) throws IOException {
+    keys.forEach(this::forget);
+    store.deleteAll(keys);
+  }
 }

@@ -1,6 +1,7 @@
 package dev.partita.backup.store;
 
 import dev.partita.base.Internal;
+import dev.partita.engine.feed.Blocking;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -34,4 +35,13 @@ public interface ObjectStore {
 
   /** Deletes an object if it exists. */
   void delete(String key) throws IOException;
+
+  /** Deletes objects in any order, with as few requests as the store allows. */
+  @Internal
+  default void deleteAll(List<String> keys) throws IOException {
+    for (String key : keys) {
+      Blocking.checkInterrupt();
+      delete(key);
+    }
+  }
 }

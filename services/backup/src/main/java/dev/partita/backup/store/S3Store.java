@@ -19,10 +19,12 @@ import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -30,6 +32,10 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /** One S3 bucket. */
 final class S3Store implements ObjectStore {
   private static final int EMPTY_PAGES_MAX = 10_000;
+  private static final int BATCH_KEYS_MAX = 1_000;
+
+  /** How stores without DeleteObjects, or without its checksum, reject it. */
+  private static final Set<Integer> BATCH_UNSUPPORTED = Set.of(400, 403, 404, 405, 501);
 
   private interface Call<T> {
     T with(S3Client client) throws IOException;
@@ -203,11 +209,55 @@ final class S3Store implements ObjectStore {
     }
   }
 
-  private <T> T call(String key, Call<T> call) throws IOException {
+  @Override
+  public void deleteAll(List<String> keys) throws IOException {
+    for (int first = 0; first < keys.size(); first += BATCH_KEYS_MAX) {
+      List<String> batch = keys.subList(first, Math.min(keys.size(), first + BATCH_KEYS_MAX));
+      // Single requests report the cause of a failure.
+      ObjectStore.super.deleteAll(
+          batch.size() > 1 && stores.deletesBatches ? deleteBatch(batch) : batch);
+    }
+  }
+
+  /** Returns the keys whose deletion the store has not confirmed. */
+  private List<String> deleteBatch(List<String> keys) throws IOException {
+    for (String key : keys) {
+      checkPath(key);
+    }
+    DeleteObjectsRequest request =
+        DeleteObjectsRequest.builder()
+            .bucket(bucket.name())
+            .expectedBucketOwner(bucket.owner())
+            .delete(batch ->
+                batch.objects(
+                    keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList()))
+            .build();
+    Set<String> deleted = new HashSet<>();
+    call(
+        keys.getFirst(),
+        client -> {
+          try {
+            client.deleteObjects(request).deleted().forEach(object -> deleted.add(object.key()));
+          } catch (S3Exception rejected) {
+            if (!BATCH_UNSUPPORTED.contains(rejected.statusCode())) {
+              throw rejected;
+            }
+            stores.deletesBatches = false;
+          }
+          return deleted;
+        });
+    return keys.stream().filter(key -> !deleted.contains(key)).toList();
+  }
+
+  private void checkPath(String key) throws ObjectStoreException {
     // A proxy or a store that normalizes paths would resolve this to another bucket.
     if (("/" + key + "/").contains("/../")) {
       throw new ObjectStoreException(Reason.ACCESS_DENIED, url(key) + ": '..' is not allowed");
     }
+  }
+
+  private <T> T call(String key, Call<T> call) throws IOException {
+    checkPath(key);
     try {
       return call.with(stores.client());
     } catch (SdkException | UncheckedIOException failed) {

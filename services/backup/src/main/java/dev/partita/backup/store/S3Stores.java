@@ -22,6 +22,9 @@ public final class S3Stores implements ObjectStores {
   private @Nullable S3Client client;
   private boolean closed;
 
+  /** False once the store has rejected DeleteObjects. */
+  volatile boolean deletesBatches = true;
+
   /**
    * @param endpoint null for AWS
    * @param accountId this server's account, which S3 does not know: as a bucket's owner it means

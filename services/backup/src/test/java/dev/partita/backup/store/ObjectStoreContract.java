@@ -69,6 +69,16 @@ abstract class ObjectStoreContract {
   }
 
   @Test
+  void deletesManyObjectsWhetherOrNotTheyExist() throws IOException {
+    ObjectStore store = bucket("data");
+    for (String key : List.of("many/a", "many/b&<c", "many/kept")) {
+      store.put(key, new byte[1], 1);
+    }
+    store.deleteAll(List.of("many/a", "many/absent", "many/b&<c"));
+    assertEquals(List.of("many/kept"), keys(store, "many/"));
+  }
+
+  @Test
   void listsByPlainPrefix() throws IOException {
     ObjectStore store = bucket("data");
     List<String> keys = List.of("list/a.bak", "list/a/b/c", "list/a/d", "list/a2/x", "list/b");

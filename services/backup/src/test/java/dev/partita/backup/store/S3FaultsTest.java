@@ -65,6 +65,32 @@ class S3FaultsTest {
     System.setProperties(properties);
   }
 
+  private List<String> methodsOfDeleting(List<String> keys, FaultyS3.Response... responses)
+      throws IOException {
+    server.requests.clear();
+    server.next.addAll(List.of(responses));
+    store.deleteAll(keys);
+    return server.requests.stream().map(request -> request.split(" ", -1)[0]).toList();
+  }
+
+  @Test
+  void objectsThatABatchDidNotDeleteAreDeletedSingly() throws IOException {
+    FaultyS3.Response gone = exchange -> exchange.sendResponseHeaders(204, -1);
+    FaultyS3.Response onlyA =
+        new FaultyS3.Xml(200, "<DeleteResult><Deleted><Key>a</Key></Deleted></DeleteResult>");
+    List<String> keys = List.of("a", "b");
+
+    assertEquals(List.of("POST", "DELETE"), methodsOfDeleting(keys, onlyA, gone));
+    assertRejected(
+        Reason.ACCESS_DENIED,
+        () -> methodsOfDeleting(keys, onlyA, FaultyS3.error(403, "AccessDenied")));
+    assertRejected(Reason.ACCESS_DENIED, () -> methodsOfDeleting(List.of("a", "../b")));
+    assertEquals(
+        List.of("POST", "DELETE", "DELETE"),
+        methodsOfDeleting(keys, FaultyS3.error(501, "NotImplemented"), gone, gone));
+    assertEquals(List.of("DELETE", "DELETE"), methodsOfDeleting(keys, gone, gone));
+  }
+
   private static byte[] random(int length) {
     byte[] bytes = new byte[length];
     new Random(length).nextBytes(bytes);

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DelayedStore implements AutoCloseable {
   private static final int PAGE_KEYS = 1_000;
+  private static final Pattern KEY = Pattern.compile("<Key>([^<]*)</Key>");
 
   private record Stored(Path file, int bytes) {}
 
@@ -62,6 +65,7 @@ public final class DelayedStore implements AutoCloseable {
         case "GET" -> key.isEmpty() ? list(uri) : get(key, request.headers().get("Range", ""));
         case "PUT" -> put(key, ByteBufUtil.getBytes(request.content()));
         case "DELETE" -> delete(key);
+        case "POST" -> deleteAll(request.content().toString(StandardCharsets.UTF_8));
         default -> error(405, "MethodNotAllowed");
       };
     } catch (IOException failed) {
@@ -78,6 +82,15 @@ public final class DelayedStore implements AutoCloseable {
   private FullHttpResponse delete(String key) throws IOException {
     discard(objects.remove(key));
     return response(204, new byte[0]);
+  }
+
+  private FullHttpResponse deleteAll(String request) throws IOException {
+    StringBuilder result = new StringBuilder("<DeleteResult>");
+    for (Matcher key = KEY.matcher(request); key.find(); ) {
+      discard(objects.remove(key.group(1)));
+      result.append("<Deleted>").append(key.group()).append("</Deleted>");
+    }
+    return xml(200, result + "</DeleteResult>");
   }
 
   private static void discard(@Nullable Stored object) throws IOException {
