@@ -50,6 +50,9 @@ final class LoadOptions {
     @Option(names = "--item-size", paramLabel = "BYTES", description = "Size of an item.")
     int itemBytes = 200;
 
+    @Option(names = "--incompressible", description = "Pads items with random bytes, not text.")
+    boolean incompressible;
+
     @Option(names = "--keys", paramLabel = "N", description = "Number of different items.")
     long keyCount = 100_000;
 
@@ -89,7 +92,8 @@ final class LoadOptions {
           itemsPerQuery,
           itemsPerTransaction,
           consistentRead,
-          seed);
+          seed,
+          incompressible);
     }
   }
 

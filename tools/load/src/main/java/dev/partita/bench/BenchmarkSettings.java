@@ -158,6 +158,7 @@ public record BenchmarkSettings(
    *     count
    * @param consistentRead whether GetItem and Query use strongly consistent reads
    * @param seed of the random choices; the same seed sends the same requests
+   * @param incompressible whether items are padded with random bytes instead of one letter
    */
   public record Workload(
       OperationMix mix,
@@ -167,7 +168,30 @@ public record BenchmarkSettings(
       int itemsPerQuery,
       int itemsPerTransaction,
       boolean consistentRead,
-      long seed) {
+      long seed,
+      boolean incompressible) {
+
+    /** A workload of compressible items. */
+    public Workload(
+        OperationMix mix,
+        int itemBytes,
+        long keyCount,
+        KeyDistribution distribution,
+        int itemsPerQuery,
+        int itemsPerTransaction,
+        boolean consistentRead,
+        long seed) {
+      this(
+          mix,
+          itemBytes,
+          keyCount,
+          distribution,
+          itemsPerQuery,
+          itemsPerTransaction,
+          consistentRead,
+          seed,
+          /* incompressible= */ false);
+    }
 
     /** Checks the ranges. */
     public Workload {

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntConsumer;
@@ -62,6 +63,7 @@ final class DaxRequests implements RequestEncoder {
   private final Clock clock;
   private final byte[] table;
   private final int numbers;
+  private final int dataBytes;
   private final byte[] data;
   private final long attributeList;
   private boolean started;
@@ -76,8 +78,8 @@ final class DaxRequests implements RequestEncoder {
     this.workload = settings.workload();
     this.table = described.name().getBytes(UTF_8);
     this.numbers = 1 + described.globalIndexes();
-    String text = "x".repeat(workload.itemBytes() - TemplateWriter.itemBytesMin(described));
-    this.data = new CborWriter().text(text).toBytes();
+    this.dataBytes = workload.itemBytes() - TemplateWriter.itemBytesMin(described);
+    this.data = new CborWriter().text("x".repeat(dataBytes)).toBytes();
     this.attributeList = attributeList;
   }
 
@@ -247,7 +249,15 @@ final class DaxRequests implements RequestEncoder {
   }
 
   private CborWriter attributes(PlannedRequest request, int item) {
-    CborWriter out = new CborWriter().integer(attributeList).raw(data).bool(true);
+    CborWriter out = new CborWriter().integer(attributeList);
+    if (workload.incompressible()) {
+      byte[] payload = new byte[dataBytes];
+      new SplittableRandom(request.payloadSeed(item)).nextBytes(payload);
+      out.bytes(payload);
+    } else {
+      out.raw(data);
+    }
+    out.bool(true);
     for (int i = 0; i < numbers; i++) {
       out.integer(request.number(item * numbers + i));
     }

@@ -80,6 +80,7 @@ public final class JsonReport {
     json.writeBooleanField("signed", settings.target().credentials().isPresent());
     json.writeStringField("operations", workload.mix().toString());
     json.writeNumberField("itemBytes", workload.itemBytes());
+    json.writeBooleanField("incompressible", workload.incompressible());
     json.writeNumberField("keyCount", workload.keyCount());
     json.writeStringField("keys", workload.distribution().name().toLowerCase(Locale.ROOT));
     json.writeNumberField("itemsPerQuery", workload.itemsPerQuery());

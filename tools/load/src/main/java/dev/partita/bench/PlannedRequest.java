@@ -44,6 +44,11 @@ final class PlannedRequest {
     return 1_000_000 + (KeyPermutation.mix(numbers + attribute * GOLDEN_RATIO) >>> 1) % 9_000_000;
   }
 
+  /** The seed of the random payload of one of the request's items. */
+  long payloadSeed(int item) {
+    return KeyPermutation.mix(~numbers + item * GOLDEN_RATIO);
+  }
+
   /** Makes the array large enough for this many keys. */
   void makeRoom(int items) {
     if (keys.length < items) {

@@ -2,25 +2,63 @@ package dev.partita.bench;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.ToLongFunction;
 
 /**
- * The JSON body of one kind of request, encoded once. The variable parts have a fixed number of
- * digits. A request is therefore a copy with a few changed bytes, and all bodies have the same
- * length.
+ * The JSON body of one kind of request, encoded once. The variable parts have a fixed length. A
+ * request is therefore a copy with some changed bytes, and all bodies have the same length.
  */
 final class RequestTemplate {
   private final Operation operation;
   private final byte[] body;
-  private final Digits[] varying;
+  private final Part[] varying;
+
+  /** A variable part. */
+  sealed interface Part {
+    /** Its position in the body. */
+    int offset();
+
+    int length();
+
+    /** Writes it at {@code first}. */
+    void write(byte[] target, int first, PlannedRequest request);
+  }
 
   /**
-   * A variable part.
+   * A number.
    *
-   * @param offset in the body
    * @param length the number of digits, with leading zeros
    */
-  record Digits(int offset, int length, ToLongFunction<PlannedRequest> value) {}
+  record Digits(int offset, int length, ToLongFunction<PlannedRequest> value) implements Part {
+    @Override
+    public void write(byte[] target, int first, PlannedRequest request) {
+      long rest = value.applyAsLong(request);
+      for (int i = first + length - 1; i >= first; i--) {
+        long tenth = rest / 10;
+        target[i] = (byte) ('0' + (rest - tenth * 10));
+        rest = tenth;
+      }
+    }
+  }
+
+  /** Random Base64 characters, which differ for each item of each request. */
+  record Payload(int offset, int length, int item) implements Part {
+    private static final byte[] ALPHABET =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
+            .getBytes(StandardCharsets.US_ASCII);
+    private static final int CHARACTERS_PER_LONG = Long.SIZE / 6;
+
+    @Override
+    public void write(byte[] target, int first, PlannedRequest request) {
+      SplittableRandom random = new SplittableRandom(request.payloadSeed(item));
+      long bits = 0;
+      for (int i = 0; i < length; i++) {
+        bits = i % CHARACTERS_PER_LONG == 0 ? random.nextLong() : bits >>> 6;
+        target[first + i] = ALPHABET[(int) (bits & 63)];
+      }
+    }
+  }
 
   /**
    * Creates a template.
@@ -28,10 +66,10 @@ final class RequestTemplate {
    * @param text the complete body, only ASCII, with any digits in the variable parts
    * @param varying the variable parts in order, at least one
    */
-  RequestTemplate(Operation operation, String text, List<Digits> varying) {
+  RequestTemplate(Operation operation, String text, List<Part> varying) {
     this.operation = operation;
     this.body = text.getBytes(StandardCharsets.US_ASCII);
-    this.varying = varying.toArray(Digits[]::new);
+    this.varying = varying.toArray(Part[]::new);
   }
 
   /** Creates the template for an operation. */
@@ -54,8 +92,8 @@ final class RequestTemplate {
 
   /** The end of the last variable part. */
   int patchedLength() {
-    Digits last = varying[varying.length - 1];
-    return last.offset + last.length;
+    Part last = varying[varying.length - 1];
+    return last.offset() + last.length();
   }
 
   /** Writes a complete body at {@code offset}. */
@@ -66,14 +104,8 @@ final class RequestTemplate {
 
   /** Overwrites only the variable parts of a body that already exists at {@code offset}. */
   void patch(byte[] target, int offset, PlannedRequest request) {
-    for (Digits digits : varying) {
-      int first = offset + digits.offset;
-      long rest = digits.value.applyAsLong(request);
-      for (int i = first + digits.length - 1; i >= first; i--) {
-        long tenth = rest / 10;
-        target[i] = (byte) ('0' + (rest - tenth * 10));
-        rest = tenth;
-      }
+    for (Part part : varying) {
+      part.write(target, offset + part.offset(), request);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.partita.bench;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +25,7 @@ final class TemplateWriter {
   private final BenchmarkSettings.Table table;
   private final BenchmarkSettings.Workload workload;
   private final StringBuilder text = new StringBuilder();
-  private final List<RequestTemplate.Digits> varying = new ArrayList<>();
+  private final List<RequestTemplate.Part> varying = new ArrayList<>();
 
   TemplateWriter(
       boolean inCollection, BenchmarkSettings.Table table, BenchmarkSettings.Workload workload) {
@@ -75,9 +76,21 @@ final class TemplateWriter {
       digits(PlannedRequest.NUMBER_DIGITS, request -> request.number(number));
       text.append("\"}");
     }
-    text.append(",\"flag\":{\"BOOL\":true},\"data\":{\"S\":\"")
-        .repeat('x', workload.itemBytes() - itemBytesMin(table))
-        .append("\"}}");
+    text.append(",\"flag\":{\"BOOL\":true},\"data\":");
+    data(item, workload.itemBytes() - itemBytesMin(table));
+    text.append('}');
+  }
+
+  private void data(int item, int bytes) {
+    if (workload.incompressible()) {
+      text.append("{\"B\":\"");
+      // The last, padded group of Base64 stays zero.
+      varying.add(new RequestTemplate.Payload(text.length(), bytes / 3 * 4, item));
+      text.append(Base64.getEncoder().encodeToString(new byte[bytes]));
+    } else {
+      text.append("{\"S\":\"").repeat('x', bytes);
+    }
+    text.append("\"}");
   }
 
   private void key() {

@@ -19,8 +19,9 @@ public final class TextReport {
     out.printf(Locale.ROOT, "endpoint    %s\n", settings.target().loaded());
     out.printf(
         Locale.ROOT,
-        "workload    %s, items of %d B, %d keys %s%s\n",
+        "workload    %s, %sitems of %d B, %d keys %s%s\n",
         workload.mix(),
+        workload.incompressible() ? "incompressible " : "",
         workload.itemBytes(),
         workload.keyCount(),
         workload.distribution().name().toLowerCase(Locale.ROOT),

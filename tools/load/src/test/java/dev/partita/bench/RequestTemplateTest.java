@@ -6,13 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import io.netty.buffer.ByteBuf;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestTemplateTest {
   private final BenchmarkSettings settings = TestSettings.at("http://127.0.0.1:8000", "put=1");
@@ -69,6 +75,48 @@ class RequestTemplateTest {
     }
     assertEquals(20, values.size());
     assertEquals(200, itemBytes(text, keys));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {64, 200, 201, 202, 409_600})
+  void incompressibleItemsHaveTheirSizeAndPayloadsOfTheirOwn(int itemBytes) throws Exception {
+    int items = 3;
+    BenchmarkSettings.Workload workload =
+        new BenchmarkSettings.Workload(
+            OperationMix.parse("transact=1"),
+            itemBytes,
+            300,
+            KeyDistribution.UNIFORM,
+            20,
+            items,
+            false,
+            1,
+            true);
+    UnsignedRequests encoder = new UnsignedRequests(settings.target(), workload);
+    int payloadBytes = itemBytes - itemBytes("{\"data\":{\"S\":\"\"}}", 0);
+    int requests = Math.max(2, 10_000 / payloadBytes);
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    Set<String> payloads = new HashSet<>();
+    try (DeflaterOutputStream deflater = new DeflaterOutputStream(compressed)) {
+      for (int number = 0; number < requests; number++) {
+        PlannedRequest request = request(Operation.TRANSACT, 5);
+        request.numbers = number;
+        ByteBuf sent = encoder.encode(request);
+        Matcher data =
+            Pattern.compile("\"B\":\"([^\"]*)").matcher(sent.toString(StandardCharsets.US_ASCII));
+        release(sent);
+        while (data.find()) {
+          byte[] payload = Base64.getDecoder().decode(data.group(1));
+          assertEquals(payloadBytes, payload.length);
+          payloads.add(data.group(1));
+          deflater.write(payload);
+        }
+      }
+    }
+    encoder.close();
+    assertEquals(requests * items, payloads.size());
+    assertTrue(
+        compressed.size() > 0.97 * requests * items * payloadBytes, compressed.size() + " bytes");
   }
 
   private static int itemBytes(String text, int indexKeys) {

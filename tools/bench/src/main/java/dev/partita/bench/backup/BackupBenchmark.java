@@ -129,7 +129,7 @@ public final class BackupBenchmark {
     var _ = table(source);
     progress.println("writing " + items + " items");
     BenchmarkSettings.Workload workload = settings.workload();
-    new SampleData(workload.itemBytes(), workload.seed(), /* compressible= */ true)
+    new SampleData(workload.itemBytes(), workload.seed(), !workload.incompressible())
         .write(calls, source, items);
     String backup = timed("backup", () -> calls.backUp(source));
     calls.verifyAndDelete(

@@ -99,7 +99,7 @@ final class Contestant {
       // Its best case: the leader forwards nothing.
       return new CallLoad(settings(Probes.etcdLeader(running.nodes()), load), clock, silent)
           .measure(load.label, random -> () -> etcdPut(random), settle, duration);
-    } else if (load.isIncompressible()) {
+    } else if (load.isSentToOthers()) {
       Items items = new Items(TABLE, keys, itemBytes);
       return new CallLoad(settings(running.nodes().getFirst(), load), clock, silent)
           .measure(load.label, random -> () -> items.put(random), settle, duration);
@@ -144,7 +144,8 @@ final class Contestant {
             1,
             1,
             load.isStrong(),
-            seed),
+            seed,
+            /* incompressible= */ true),
         new BenchmarkSettings.Pace(
             load.rate(), load.connections, 1, Duration.ZERO, TIMEOUT, TIMEOUT),
         false,

@@ -30,8 +30,8 @@ enum Load {
     this.rate = rate;
   }
 
-  /** Whether each put has a random payload, as those to etcd and MongoDB have. */
-  boolean isIncompressible() {
+  /** Whether etcd and MongoDB get it too, so that every request must be encoded as theirs are. */
+  boolean isSentToOthers() {
     return this == PUT_8 || this == PUT_256;
   }
 
