@@ -26,6 +26,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  * @param parameters the certificates
  * @param copySlots how many stores are copied at once
  * @param comparisonSlots how many scheduled comparisons of replicas this node coordinates at once
+ * @param rounds limits the concurrent rounds of the groups that this node leads
  * @param scheduler runs steps that never wait for long
  * @param background runs what waits for the disk briefly
  * @param flushing runs what waits for the flush of a store, which can take minutes in a stall
@@ -41,6 +42,7 @@ record NodeParts(
     Parameters parameters,
     Semaphore copySlots,
     Semaphore comparisonSlots,
+    RoundLimit rounds,
     DiskSpace diskSpace,
     FullDisks fullDisks,
     Clock clock,

@@ -120,6 +120,8 @@ public final class RatisNode implements AutoCloseable {
             ServerProperties.parameters(settings.security()),
             new Semaphore(COPIES_MAX),
             new Semaphore(1),
+            new RoundLimit(
+                Runtime.getRuntime().availableProcessors(), pressure::isHigh, Clock.SYSTEM),
             diskSpace,
             new FullDisks(settings.self(), diskSpace, peers),
             clock,
