@@ -79,6 +79,7 @@
     <distribution>${project.build.directory}/partita-${project.version}</distribution>
     <natives>${project.build.directory}/natives</natives>
     <jar-main>${project.build.directory}/jar-main</jar-main>
+    <libraries.skip>false</libraries.skip>
   </properties>
 
   <build>
@@ -123,7 +124,30 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>list-libraries</id>
+            <phase>prepare-package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${libraries.skip}</skip>
+              <executable>${build.java}</executable>
+              <classpathScope>runtime</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>dev.partita.cli.licenses.LibraryList</argument>
+                <argument>${project.basedir}/src/licenses</argument>
+                <argument>${project.basedir}/../LICENSE</argument>
+                <argument>${distribution}/THIRD-PARTY</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration><excludes><exclude>dev/partita/cli/licenses/**</exclude></excludes></configuration>
       </plugin>
       <!-- The distribution: jars without native libraries in lib, the native libraries of the
            platforms that are served unpacked beside them, so that a start unpacks nothing. -->
@@ -148,6 +172,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <includeArtifactIds>rocksdbjni,netty-transport-native-epoll,netty-tcnative-boringssl-static</includeArtifactIds>
+              <excludes>*-musl.so,*linux32.so,*ppc64le.so,*s390x.so,*riscv64.so,*osx-x86_64.jnilib</excludes>
               <outputDirectory>${natives}</outputDirectory>
             </configuration>
           </execution>
@@ -164,6 +189,12 @@
             <configuration>
               <target>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${distribution}/lib"/>
+                <ant antfile="src/commit/build.xml">
+                  <property name="root" location="${project.basedir}/.."/>
+                  <property name="work" location="${project.build.directory}/commit"/>
+                  <property name="jar" location="${distribution}/lib/partita-commit.jar"/>
+                  <property name="time" value="${project.build.outputTimestamp}"/>
+                </ant>
                 <jar destfile="${distribution}/lib/rocksdbjni-${rocksdb.version}.jar" basedir="${natives}"
                      includes="org/rocksdb/**" modificationtime="${project.build.outputTimestamp}"/>
                 <copy todir="${distribution}/lib/native/linux-x86_64" preservelastmodified="true" flatten="true">
@@ -217,4 +248,13 @@
       <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
     </resources>
   </build>
+
+  <profiles>
+    <!-- What ./partita builds is not shipped. -->
+    <profile>
+      <id>program-only</id>
+      <activation><property><name>program.only</name></property></activation>
+      <properties><libraries.skip>true</libraries.skip></properties>
+    </profile>
+  </profiles>
 </project>

@@ -7,6 +7,8 @@ import picocli.CommandLine.IVersionProvider;
 final class VersionLines implements IVersionProvider {
   @Override
   public String[] getVersion() {
-    return new String[] {"partita " + Version.text(), "Java " + Runtime.version()};
+    return new String[] {
+      "partita " + Version.text(), "Java " + Runtime.version(), "commit " + Version.commit()
+    };
   }
 }

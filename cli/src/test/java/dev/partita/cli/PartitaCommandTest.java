@@ -191,6 +191,9 @@ class PartitaCommandTest {
     assertEquals(0, run("--version"));
     assertTrue(out.toString().matches("(?s)partita \\d.*"), out.toString());
     assertFalse(out.toString().contains("$"), out.toString());
+    assertEquals(
+        List.of("Java " + Runtime.version(), "commit unknown"),
+        out.toString().lines().skip(1).toList());
   }
 
   @Test

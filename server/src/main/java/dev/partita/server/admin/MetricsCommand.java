@@ -111,6 +111,9 @@ final class MetricsCommand implements AdminCommand.Action {
             place.node(),
             "zone",
             place.zone());
+    String build = "partita_build_info";
+    text.gauge(build, "Always 1; its labels identify the build.")
+        .sample(build, 1, "version", Version.text(), "commit", Version.commit());
     text.gauge(
         "partita_uptime_seconds",
         "Time since the server started.",

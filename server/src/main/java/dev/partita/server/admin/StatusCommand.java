@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import dev.partita.base.Version;
 import dev.partita.engine.feed.GroupTime;
 import dev.partita.engine.group.PartitionCounts;
 import dev.partita.engine.group.ReplicationGroup;
@@ -75,6 +76,8 @@ final class StatusCommand implements AdminCommand.Action {
         Instant.ofEpochMilli(now).toString(),
         (now - parts.started()) / MILLIS_PER_SECOND,
         parts.controls() == null ? "off" : "on",
+        Version.text(),
+        Version.commit(),
         ClockReports.status(parts.clock()),
         place == null ? NodeStatus.Place.NONE : of(place),
         condition == null || replicas == null

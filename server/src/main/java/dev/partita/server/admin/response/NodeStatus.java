@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * ClusterReport}.
  *
  * @param time in ISO 8601
+ * @param version null from a node that is too old to report it, as is {@code commit}
  * @param clock null while the node trusts its clock
  * @param health null on a single server, and from a node that is too old to report it
  * @param activity of a single server
@@ -25,6 +26,8 @@ public record NodeStatus(
     String time,
     long uptimeSeconds,
     String testControls,
+    @Nullable String version,
+    @Nullable String commit,
     @Nullable ClockStatus clock,
     @Inline Place place,
     @Nullable NodeHealth health,
@@ -43,6 +46,8 @@ public record NodeStatus(
         time,
         uptimeSeconds,
         testControls,
+        version,
+        commit,
         clock,
         place,
         health,
@@ -61,6 +66,8 @@ public record NodeStatus(
         time,
         uptimeSeconds,
         testControls,
+        version,
+        commit,
         clock,
         place,
         health,
