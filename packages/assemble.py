@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import hashlib
 import json
+import os
 import platform
 import re
 import shutil
@@ -19,6 +20,9 @@ from pathlib import Path
 
 SOURCES = Path(__file__).resolve().parent
 ARCHIVE_BYTES_MAX = 100_000_000
+NATIVE_SUFFIXES = (".so", ".jnilib", ".dylib", ".dll")
+# The public repository, to which the registries link.
+PROJECT_URL = os.environ.get("PROJECT_URL")
 # By the name of the distribution's directory of native libraries: npm's os and cpu.
 PLATFORMS = {
     "linux-x86_64": ("linux", "x64"),
@@ -51,18 +55,21 @@ def files(directory: Path) -> list[Path]:
     return sorted(p for p in directory.rglob("*") if p.is_file() and "__pycache__" not in p.parts)
 
 
-def shrink(build: Build) -> None:
-    """Drops other platforms' native libraries from Ratis's jar, and stores all classes
+def shrink(build: Build, store: bool) -> None:
+    """Drops other platforms' native libraries from the jars. With store, it also leaves all classes
     uncompressed: a whole jar compresses better than its entries do one by one."""
-    own = build.natives.replace("macos", "osx").replace("-", "_")
+    system, processor = build.natives.split("-")
+    own = processor + (".so" if system == "linux" else ".jnilib")
     for jar in (build.home / "lib").glob("*.jar"):
         with zipfile.ZipFile(jar) as source:
-            entries = [(entry, source.read(entry)) for entry in source.infolist()]
+            names = source.namelist()
+            foreign = {n for n in names if n.endswith(NATIVE_SUFFIXES) and not n.endswith(own)}
+            if not foreign and not store:
+                continue
+            entries = [(e, source.read(e)) for e in source.infolist() if e.filename not in foreign]
         with zipfile.ZipFile(jar, "w") as target:
             for entry, content in entries:
-                name = entry.filename
-                if not re.match("META-INF/native/.*tcnative", name) or own in name:
-                    target.writestr(entry, content, zipfile.ZIP_STORED)
+                target.writestr(entry, content, zipfile.ZIP_STORED if store else None)
 
 
 def write_bill_of_materials(build: Build, libraries: Path, output: Path) -> None:
@@ -119,6 +126,8 @@ def write_npm_runtime(build: Build, output: Path) -> None:
     }
     if system == "linux":
         manifest["libc"] = ["glibc"]
+    if PROJECT_URL:
+        manifest["repository"] = {"type": "git", "url": f"git+{PROJECT_URL}.git"}
     with tempfile.TemporaryDirectory() as package:
         write_json(Path(package, "package.json"), manifest)
         write_tar(
@@ -133,6 +142,8 @@ def write_npm_package(build: Build, package: Path, output: Path) -> None:
     shutil.copy(build.home / "LICENSE", package)
     manifest = json.loads((package / "package.json").read_text(encoding="utf-8"))
     manifest["version"] = build.version
+    if PROJECT_URL:
+        manifest["repository"] = {"type": "git", "url": f"git+{PROJECT_URL}.git"}
     runtimes = {"partita-" + "-".join(names): build.version for names in PLATFORMS.values()}
     for_registry = {**manifest, "optionalDependencies": runtimes}
     for suffix, content in ("-registry", for_registry), ("", manifest):
@@ -161,8 +172,11 @@ def write_wheel(build: Build, output: Path) -> None:
     members = {str(file.relative_to(python)): file for file in files(python / "partita")}
     members |= {f"partita/runtime/{f.relative_to(build.home)}": f for f in files(build.home)}
     members[f"{info}/entry_points.txt"] = python / "entry_points.txt"
+    metadata = (python / "METADATA").read_text("utf-8").format(version=version)
+    if PROJECT_URL:
+        metadata = metadata.replace("\nSummary:", f"\nProject-URL: Source, {PROJECT_URL}\nSummary:")
     texts = {
-        f"{info}/METADATA": (python / "METADATA").read_text("utf-8").format(version=version),
+        f"{info}/METADATA": metadata,
         f"{info}/WHEEL": "Wheel-Version: 1.0\nGenerator: partita\n"
         f"Root-Is-Purelib: false\nTag: {tag}\n",
     }
@@ -208,7 +222,7 @@ def pack(build: Build, npm_package: Path, libraries: Path, output: Path) -> None
 
 if __name__ == "__main__":
     step, home, *paths = sys.argv[1:]
-    if step == "shrink":
-        shrink(Build(Path(home)))
+    if step in ("shrink", "drop-natives"):
+        shrink(Build(Path(home)), store=step == "shrink")
     else:
         pack(Build(Path(home)), *map(Path, paths))
