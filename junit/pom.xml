@@ -46,7 +46,7 @@
             <configuration>
               <target>
                 <zip destfile="${bundle}" basedir="${project.basedir}/../cli/target/partita-${project.version}"
-                     includes="lib/*.jar,lib/native/**,LICENSE,NOTICE" compress="false"
+                     includes="lib/*.jar,lib/native/**,LICENSE,NOTICE,THIRD-PARTY" compress="false"
                      modificationtime="${project.build.outputTimestamp}"/>
                 <checksum file="${bundle}" algorithm="SHA-256" fileext=".sha256" forceoverwrite="true"/>
               </target>
@@ -58,7 +58,8 @@
   </build>
 
   <profiles>
-    <!-- What Maven Central requires. -Dcentral.url=... names the project's public repository. -->
+    <!-- The files that Maven Central requires; .ci/release/publish.py signs and uploads them.
+         -Dcentral.url=... names the project's public repository. -->
     <profile>
       <id>central</id>
       <activation><property><name>central.url</name></property></activation>
@@ -86,17 +87,6 @@
             <version>3.12.0</version>
             <configuration><doclint>all,-missing</doclint></configuration>
             <executions><execution><goals><goal>jar</goal></goals></execution></executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-gpg-plugin</artifactId>
-            <version>3.2.8</version>
-            <executions><execution><goals><goal>sign</goal></goals></execution></executions>
-          </plugin>
-          <plugin>
-            <groupId>org.sonatype.central</groupId>
-            <artifactId>central-publishing-maven-plugin</artifactId>
-            <version>0.12.0</version>
-            <extensions>true</extensions>
           </plugin>
         </plugins>
       </build>
