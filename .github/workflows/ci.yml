@@ -24,7 +24,7 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     env:
-      CHECK_ALL: ${{ github.event_name == 'schedule' || github.ref_type == 'tag' }}
+      CHECK_ALL: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -35,7 +35,12 @@ jobs:
           distribution: temurin
           java-version: 25
       - if: runner.os == 'macOS'
-        run: brew install shellcheck prometheus
+        # What .ci/prepare.sh gets from apt-get elsewhere, and a Bash newer than 3.2.
+        run: |
+          brew install bash haproxy mypy prometheus shellcheck
+          python3 -m venv "$RUNNER_TEMP/pyflakes"
+          "$RUNNER_TEMP/pyflakes/bin/pip" install pyflakes==3.4.0
+          ln -s "$RUNNER_TEMP/pyflakes/bin/pyflakes" "$(brew --prefix)/bin/pyflakes3"
       # .ci/run installs SeaweedFS, DuckDB and moto with the runner's conda, and kinesalite with its npm.
       - if: matrix.privileged
         run: sudo env "PATH=$PATH:$CONDA/condabin" "JAVA_HOME=$JAVA_HOME" "CHECK_ALL=$CHECK_ALL" .ci/run ${{ matrix.stages }}
