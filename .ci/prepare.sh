@@ -44,6 +44,20 @@ unpack_promtool() {
   ) && PATH=$PATH:$work/promtool
 }
 
+# Only unpacks it, for the same reason. Its libraries differ between distributions.
+unpack_haproxy() {
+  install_packages || return 1
+  local libraries
+  libraries=$(apt-cache depends haproxy | sed -n 's/^ *Depends: \(lib\(lua\|opentracing\|jemalloc\).*\)/\1/p')
+  # shellcheck disable=SC2086
+  install_packages $libraries || return 1
+  mkdir -p "$work/haproxy"
+  (
+    cd "$work/haproxy" && apt-get download -qq haproxy &&
+      dpkg-deb --fsys-tarfile ./*.deb | tar -x --strip-components=3 ./usr/sbin/haproxy && ./haproxy -v
+  ) && PATH=$PATH:$work/haproxy
+}
+
 # shellcheck source-path=SCRIPTDIR source=../cli/src/distribution/lib/find-java.sh
 . cli/src/distribution/lib/find-java.sh
 if ! find_java || [[ ! -x $java_home/bin/javac ]]; then
@@ -88,6 +102,7 @@ fi
 
 [[ $needed != *" lint "* && $needed != *" slow "* ]] ||
   command -v promtool >/dev/null || unpack_promtool || fail "no promtool"
+[[ $needed != *" slow "* ]] || command -v haproxy >/dev/null || unpack_haproxy || fail "no haproxy"
 if [[ -n $privileged ]]; then
   # Only the slow tier needs these, so they are installed during the earlier stages.
   if [[ $needed == *" slow "* ]]; then
