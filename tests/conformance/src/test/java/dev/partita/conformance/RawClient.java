@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 
 /** Sends request bodies unchanged, valid or not, and returns responses unchanged. */
 public final class RawClient implements AutoCloseable {
@@ -31,24 +32,25 @@ public final class RawClient implements AutoCloseable {
   /** Whether requests are repeated while a cluster elects a leader; see {@link SdkClients}. */
   private final boolean waitsForLeaders;
 
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Patience.MAX)
-          .build();
+  private final HttpClient client;
 
   public RawClient(URI address) {
-    this(address, false);
+    this(address, false, HttpClient.newBuilder());
   }
 
-  private RawClient(URI address, boolean waitsForLeaders) {
+  RawClient(URI address, SSLContext tls) {
+    this(address, false, HttpClient.newBuilder().sslContext(tls));
+  }
+
+  private RawClient(URI address, boolean waitsForLeaders, HttpClient.Builder http) {
+    this.client = http.version(HttpClient.Version.HTTP_1_1).connectTimeout(Patience.MAX).build();
     this.address = address;
     this.waitsForLeaders = waitsForLeaders;
   }
 
   /** Repeats requests that a cluster has surely not carried out. */
   public static RawClient ofCluster(URI address) {
-    return new RawClient(address, true);
+    return new RawClient(address, true, HttpClient.newBuilder());
   }
 
   /** A response. The bytes are as sent, possibly compressed. */

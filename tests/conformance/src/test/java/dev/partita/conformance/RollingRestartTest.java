@@ -1,8 +1,14 @@
 package dev.partita.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.partita.testing.FreePorts;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +16,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +29,8 @@ import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 /**
  * An operator restarts one node after the other, as docs/operate/upgrade.md describes it. Clients
- * with the settings that an SDK has by itself notice nothing.
+ * with the settings that an SDK has by itself notice nothing behind the shipped HAProxy
+ * configuration.
  */
 @Tag("slow")
 class RollingRestartTest {
@@ -75,11 +86,58 @@ class RollingRestartTest {
             .allMatch(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))) < 1);
   }
 
+  /** Creates the certificates for clients, and returns the trust in their CA. */
+  private static TrustManagerFactory makeCertificates(Path directory) throws Exception {
+    for (CommandRun run :
+        List.of(
+            CommandRun.of("cert", "--directory=" + directory, "authority", "shop"),
+            CommandRun.of(
+                "cert", "--directory=" + directory, "server", "db.example", "127.0.0.1"))) {
+      assertEquals(0, run.exitCode(), run.output());
+    }
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    try (InputStream in = Files.newInputStream(directory.resolve("authority.pem"))) {
+      store.setCertificateEntry(
+          "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+    }
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(store);
+    return trust;
+  }
+
+  /** Each node keeps its port when it restarts. */
+  private static ServerCluster start(Path directory) {
+    return ServerCluster.start(
+        Stream.generate(() -> Map.of("PARTITA_PORT", "" + FreePorts.first(1)))
+            .limit(NODES)
+            .map(environment -> new ServerCluster.Host("127.0.0.1", environment))
+            .toList(),
+        directory,
+        "--tls-cert=" + directory.resolve("server.pem"),
+        "--tls-key=" + directory.resolve("server.key"));
+  }
+
+  private static void awaitOwnZone(RawClient balanced) {
+    Patience.await(
+        "all requests go to the balancer's zone",
+        () ->
+            IntStream.range(0, 3 * NODES)
+                .allMatch(
+                    _ -> balanced.getFromAdmin("metrics").text().contains("node=\"node0\",zone=")));
+  }
+
   @Test
   void noRequestOfAnSdkFailsWhileAllNodesRestart(@TempDir Path directory) throws Exception {
-    try (ServerCluster cluster = ServerCluster.start(NODES, directory);
-        Balancer balancer = new Balancer(cluster::addresses);
-        DynamoDbClient client = SdkClients.asShipped(balancer.address())) {
+    assumeTrue(HaProxy.isAvailable(), "needs haproxy");
+    TrustManagerFactory trust = makeCertificates(directory);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, trust.getTrustManagers(), null);
+    try (ServerCluster cluster = start(directory);
+        HaProxy balancer = new HaProxy(directory, cluster.addresses());
+        RawClient balanced = new RawClient(balancer.address(), tls);
+        DynamoDbClient client = SdkClients.asShipped(balancer.address(), trust)) {
+      balancer.awaitAllNodes();
       client.createTable(Tables.request(TABLE, ScalarAttributeType.S).build());
       Tables.awaitActive(client, TABLE);
       List<Thread> threads = new ArrayList<>();
@@ -91,16 +149,18 @@ class RollingRestartTest {
         awaitRequests();
         assertEquals(0, cluster.nodes().get(node).terminate());
         cluster.restart(node);
-        try (RawClient started = new RawClient(cluster.nodes().get(node).address())) {
+        try (RawClient started = new RawClient(cluster.nodes().get(node).address(), tls)) {
           Patience.await("the node is healthy", () -> isHealthy(started));
         }
+        balancer.awaitAllNodes();
+        awaitOwnZone(balanced);
       }
       awaitRequests();
       stopped = true;
       for (Thread thread : threads) {
         thread.join(Patience.MAX);
       }
+      assertEquals(List.of(), List.copyOf(failures), balancer.log());
     }
-    assertEquals(List.of(), List.copyOf(failures));
   }
 }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntPredicate;
+import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -95,6 +96,14 @@ public final class SdkClients {
     return addressed(DynamoDbClient.builder(), address, "us-east-1")
         .httpClientBuilder(Apache5HttpClient.builder())
         .overrideConfiguration(settings -> settings.executionInterceptors(List.of(interceptors)))
+        .build();
+  }
+
+  /** Like the method above, over TLS. */
+  static DynamoDbClient asShipped(URI address, TrustManagerFactory trust) {
+    return addressed(DynamoDbClient.builder(), address, "us-east-1")
+        .httpClientBuilder(
+            Apache5HttpClient.builder().tlsTrustManagersProvider(trust::getTrustManagers))
         .build();
   }
 

@@ -89,7 +89,9 @@ public final class ServerProcess implements AutoCloseable {
     ServerJvm jvm = pool.take(() -> new ServerJvm(builder(host, Path.of("target"))));
     ServerProcess server = new ServerProcess(jvm, new Loan(pool, dataDirectory));
     String electionMillis = environment.getOrDefault(ELECTION_MILLIS, "0");
-    jvm.send(ServerHost.request(electionMillis, environment, arguments(dataDirectory, options)));
+    jvm.send(
+        ServerHost.request(
+            electionMillis, environment, arguments(dataDirectory, environment, options)));
     return server;
   }
 
@@ -162,7 +164,7 @@ public final class ServerProcess implements AutoCloseable {
       command.add("-Dpartita.test.election-millis=" + environment.get(ELECTION_MILLIS));
     }
     command.add(program);
-    command.addAll(arguments(dataDirectory, options));
+    command.addAll(arguments(dataDirectory, environment, options));
     ProcessBuilder builder = builder(command, dataDirectory.resolve("..").normalize());
     builder.environment().putAll(environment);
     return launch(builder);
@@ -176,8 +178,10 @@ public final class ServerProcess implements AutoCloseable {
     return command;
   }
 
-  private static List<String> arguments(Path dataDirectory, String... options) {
-    List<String> words = new ArrayList<>(List.of("start", "--port", "0"));
+  private static List<String> arguments(
+      Path dataDirectory, Map<String, String> environment, String... options) {
+    String port = environment.getOrDefault("PARTITA_PORT", "0");
+    List<String> words = new ArrayList<>(List.of("start", "--port", port));
     words.addAll(List.of(options));
     if (!words.contains("--in-memory")) {
       words.addAll(List.of("--data", dataDirectory.toString()));
