@@ -3,6 +3,7 @@ package dev.partita.server;
 import dev.partita.backup.pool.Pools;
 import dev.partita.inspect.capture.InspectorPool;
 import dev.partita.server.account.AccountLimits;
+import dev.partita.server.account.RemovedTables;
 import dev.partita.storage.DiskSpace;
 import dev.partita.storage.heap.HeapVolume;
 import java.nio.file.Path;
@@ -25,4 +26,5 @@ record AccountStorage(
     Pools pools,
     SharedHeap heap,
     Path archive,
+    RemovedTables removedTables,
     @Nullable InspectorPool inspectors) {}

@@ -18,6 +18,7 @@ import dev.partita.server.account.AccountDatabase;
 import dev.partita.server.account.AccountException;
 import dev.partita.server.account.AccountLimits;
 import dev.partita.server.account.Inheritance;
+import dev.partita.server.account.RemovedTables;
 import dev.partita.server.setting.Settings;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
@@ -26,6 +27,7 @@ import dev.partita.storage.heap.HeapVolume;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -107,8 +109,10 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     Path archive = directory.path().resolve("archive-" + opened.incrementAndGet());
     AutoCloseable removal = () -> Directories.deleteTree(archive);
     parts.open(removal);
+    RemovedTables removed = new RemovedTables();
     AccountStorage storage =
-        new AccountStorage(volume, budget.space(), limits, reads, pools, heap, archive, inspectors);
+        new AccountStorage(
+            volume, budget.space(), limits, reads, pools, heap, archive, removed, inspectors);
     String inArns =
         DynamoDbLocal.separatesKeys(configuration) ? configuration.accountId() : accountId;
     NodeBasics basics =
@@ -123,7 +127,7 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     Parts waiting = parts.open(new Parts());
     services.registerWaiting(waiting);
     inheritance.apply(services.entry(), services.definitions());
-    return new Opened(services, waiting, parts);
+    return new Opened(services, removed, waiting, parts);
   }
 
   private static Inheritance extractInheritance(Region region)
@@ -149,7 +153,8 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     reads.close();
   }
 
-  private record Opened(RegionServices services, Parts waiting, Parts parts)
+  private record Opened(
+      RegionServices services, RemovedTables removedTables, Parts waiting, Parts parts)
       implements AccountDatabase {
     @Override
     public RequestHandler routes() {
@@ -159,6 +164,11 @@ final class AccountWiring implements AccountDatabase.Factory, AutoCloseable {
     @Override
     public WireHandler entry() {
       return services.entry();
+    }
+
+    @Override
+    public Set<String> tableNames() {
+      return services.region().catalog().tables().keySet();
     }
 
     @Override

@@ -69,7 +69,8 @@ final class RegionServices {
     this.operations =
         access.operations(backups.operations(operations(engine, monitoring, vectors)));
     AccountStorage account = basics.account();
-    Database guarded = account == null ? access.guard(engine) : guardAccount(region, access);
+    Database guarded =
+        account == null ? access.guard(engine) : guardAccount(region, account, access);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
     Database checked =
         global == null
@@ -140,9 +141,12 @@ final class RegionServices {
         .flatMap(List::stream);
   }
 
-  private static Database guardAccount(Region region, TableAccess access) {
+  private static Database guardAccount(Region region, AccountStorage account, TableAccess access) {
+    RequestTables tables =
+        new RequestTables(region.catalog(), region.engine(), region.flows().streams());
+    Database guarded = access.guard(region.basics().explaining(region.engine()));
     return ForeignArns.ofAccount(
-        access.guard(region.basics().explaining(region.engine())),
+        account.removedTables().explaining(guarded, tables, tables::isTable),
         region.basics().identity().accountId());
   }
 

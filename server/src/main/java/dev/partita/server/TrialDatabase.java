@@ -10,6 +10,7 @@ import dev.partita.inspect.trial.Sandbox;
 import dev.partita.model.api.Database;
 import dev.partita.model.api.Operation;
 import dev.partita.server.account.AccountLimits;
+import dev.partita.server.account.RemovedTables;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.heap.HeapBudget;
 import dev.partita.storage.heap.HeapVolume;
@@ -47,6 +48,7 @@ record TrialDatabase(Parts parts, Engine engine) implements Sandbox {
               parts.open(new SharedPools()),
               SharedHeap.of(configuration, clock),
               directory.path(),
+              new RemovedTables(),
               /* inspectors= */ null);
       NodeBasics basics =
           NodeBasics.ofAccount(

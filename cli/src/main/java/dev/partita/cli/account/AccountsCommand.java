@@ -73,18 +73,26 @@ public final class AccountsCommand {
   }
 
   @Command(name = "reset", description = "Restores the state that an account was created with.")
-  int reset(@Parameters(paramLabel = "ID") String id) {
-    return change("accounts/reset", id);
+  int reset(
+      @Parameters(paramLabel = "ID") String id,
+      @Option(
+              names = "--from",
+              paramLabel = "ID",
+              description = "Copies the current state of this account instead.")
+          @Nullable String from) {
+    return change(
+        "accounts/reset",
+        from == null ? Map.of("Account", id) : Map.of("Account", id, "From", from));
   }
 
   @Command(name = "drop", description = "Deletes an account with its tables and backups.")
   int drop(@Parameters(paramLabel = "ID") String id) {
-    return change("accounts/drop", id);
+    return change("accounts/drop", Map.of("Account", id));
   }
 
-  private int change(String path, String id) {
+  private int change(String path, Map<String, String> parameters) {
     return run(() -> {
-      server.client().post(path, Map.of("Account", id));
+      server.client().post(path, parameters);
       return List.of();
     });
   }

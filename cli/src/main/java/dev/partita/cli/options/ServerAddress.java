@@ -24,9 +24,18 @@ public final class ServerAddress {
     for (String variable : VARIABLES) {
       String address = environment.getOrDefault(variable, "").strip();
       if (!address.isEmpty()) {
-        return address;
+        return withoutOwnAccount(address, environment);
       }
     }
     return DEFAULT;
+  }
+
+  /** A test worker's endpoint names its account, which the commands select by the access key. */
+  private static String withoutOwnAccount(String address, Map<String, String> environment) {
+    String path = "/account/" + environment.getOrDefault("AWS_ACCESS_KEY_ID", "");
+    boolean isSigned = !environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "").isEmpty();
+    return isSigned && address.endsWith(path)
+        ? address.substring(0, address.length() - path.length())
+        : address;
   }
 }

@@ -183,7 +183,11 @@ public final class HttpRequest {
 
   /** An unverified copy with another query; empty for none. */
   public HttpRequest withQuery(String query) {
-    String replaced = query.isEmpty() ? path() : path() + "?" + query;
+    return withTarget(query.isEmpty() ? path() : path() + "?" + query);
+  }
+
+  /** An unverified copy with another path and query. */
+  public HttpRequest withTarget(String replaced) {
     return new HttpRequest(
         method, replaced, headers, body, remoteAddress, id, secure, sentBodyHash);
   }

@@ -42,6 +42,15 @@ final class Account {
     volume.retain(volume.image());
   }
 
+  /** Takes over the origin and the removed tables of the account that this one replaces. */
+  void succeed(Account replaced) {
+    volume.retain(replaced.origin());
+    AccountDatabase earlier = replaced.database;
+    database
+        .removedTables()
+        .follow(earlier.removedTables(), earlier.tableNames(), database.tableNames());
+  }
+
   /** Returns false, without responding, if the account is closed. */
   boolean tryHandle(HttpRequest request, Responder responder) {
     Exchange exchange = new Exchange(responder);

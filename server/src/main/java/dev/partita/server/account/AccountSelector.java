@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Passes each request to an account. An access key of twelve digits selects it, and creates it if
  * necessary; the default account gets all other keys. The query parameter {@code account=ID} names
- * an existing account instead. A request for another account's table or stream goes to that
- * account.
+ * an existing account instead, and the path prefix {@code /account/ID} takes the place of the key.
+ * A request for another account's table or stream goes to that account.
  *
  * @param separatesKeys whether each access key and region has an account, as in DynamoDB Local
  * @param creator runs the creation of accounts, which blocks; may reject it
@@ -40,6 +40,7 @@ public record AccountSelector(
   private static final String ADMIN_PATH = "/_partita/";
   private static final String PATH = ADMIN_PATH + "accounts";
   private static final String IAM_PATH = ADMIN_PATH + "iam/";
+  private static final String ENDPOINT_PATH = "/account/";
   private static final String PARAMETER = "account=";
 
   /** Renders errors in the format of DynamoDB, and of the admin API. */
@@ -49,14 +50,30 @@ public record AccountSelector(
   @Override
   public void handle(HttpRequest request, Responder responder) {
     String path = request.path();
+    if (!path.startsWith(ENDPOINT_PATH)) {
+      route(null, request, responder);
+      return;
+    }
+    int slash = path.indexOf('/', ENDPOINT_PATH.length());
+    String id = path.substring(ENDPOINT_PATH.length(), slash < 0 ? path.length() : slash);
+    String rest = slash < 0 ? "/" : path.substring(slash);
+    String query = request.query();
+    route(id, request.withTarget(query == null ? rest : rest + "?" + query), responder);
+  }
+
+  private void route(@Nullable String inPath, HttpRequest request, Responder responder) {
+    String path = request.path();
     try {
+      if (inPath != null) {
+        Accounts.checked(inPath);
+      }
       if (path.startsWith(PATH)) {
         admin.handle(request, responder);
       } else if (path.startsWith(IAM_PATH)) {
         throw new AccountException(
             Kind.CONFLICT, "a server with --accounts has no identities and checks no signatures");
       } else if (!handleNamed(request, responder)) {
-        handleByKey(request, responder);
+        handleAs(inPath, request, responder);
       }
     } catch (AccountException refused) {
       refuse(request, responder, refused);
@@ -84,9 +101,11 @@ public record AccountSelector(
     return true;
   }
 
-  private void handleByKey(HttpRequest request, Responder responder) throws AccountException {
+  /** Without {@code named}, the access key selects the account. */
+  private void handleAs(@Nullable String named, HttpRequest request, Responder responder)
+      throws AccountException {
     Credentials credentials = Credentials.parse(request.header(AUTHORIZATION));
-    String id = credentials == null ? accounts.defaultId() : select(credentials);
+    String id = named == null ? select(credentials) : named;
     String region = credentials == null ? null : credentials.region();
     if (!tryHandleAs(id, region, request, responder)) {
       try {
@@ -97,7 +116,10 @@ public record AccountSelector(
     }
   }
 
-  private String select(Credentials credentials) {
+  private String select(@Nullable Credentials credentials) {
+    if (credentials == null) {
+      return accounts.defaultId();
+    }
     String key = credentials.accessKey();
     if (!separatesKeys) {
       return Accounts.isId(key) ? key : accounts.defaultId();

@@ -195,13 +195,19 @@ public final class Accounts implements AutoCloseable {
     droppedIds.remove(id);
   }
 
-  /** Restores the state at an account's creation. If that fails, the account is unchanged. */
-  public void reset(String id) throws AccountException {
+  /**
+   * Replaces the state of an account. If that fails, the account is unchanged.
+   *
+   * @param source the account whose current state is copied; null for the state at the creation
+   */
+  public void reset(String id, @Nullable String source) throws AccountException {
     Account replaced;
     changing.lock();
     try {
       replaced = existing(id);
-      byId.put(id, open(host, id, replaced.origin()));
+      Account next = open(host, id, source == null ? replaced.origin() : existing(source).image());
+      next.succeed(replaced);
+      byId.put(id, next);
     } finally {
       changing.unlock();
     }

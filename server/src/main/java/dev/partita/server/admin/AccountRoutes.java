@@ -12,6 +12,7 @@ import java.util.Objects;
 /** The commands that list, fork, reset and drop accounts. They belong to no single account. */
 public final class AccountRoutes {
   private static final String ACCOUNT = "Account";
+  private static final String FROM = "From";
 
   /** Dropping an account can wait for its requests, which must not delay all forks. */
   private static final int THREADS = 8;
@@ -30,13 +31,14 @@ public final class AccountRoutes {
   private AccountRoutes(Accounts accounts) {
     this.accounts = accounts;
     byName.put("accounts", AdminCommand.get((_, reply) -> reply.done(list().toTree())));
-    add("fork", this::fork, "From", ACCOUNT);
+    add("fork", this::fork, FROM, ACCOUNT);
     add(
         "reset",
         parameters -> {
-          accounts.reset(parameters.text(ACCOUNT));
+          accounts.reset(parameters.text(ACCOUNT), parameters.optionalText(FROM));
           return parameters.text(ACCOUNT);
         },
+        FROM,
         ACCOUNT);
     add(
         "drop",
@@ -77,7 +79,7 @@ public final class AccountRoutes {
 
   private String fork(AdminParameters parameters) throws AccountException {
     return accounts.fork(
-        Objects.requireNonNullElse(parameters.optionalText("From"), accounts.defaultId()),
+        Objects.requireNonNullElse(parameters.optionalText(FROM), accounts.defaultId()),
         parameters.optionalText(ACCOUNT));
   }
 

@@ -61,8 +61,23 @@ final class AccountServer implements AutoCloseable {
 
   /** {@code operation} has the prefix of its service, unless that is DynamoDB. */
   CompletableFuture<Response> start(String key, String operation, String members) {
+    return start(request(key, "/"), operation, members);
+  }
+
+  /** Sends to {@code path} with exactly these headers, given as names and values. */
+  Response sendTo(String path, List<String> headers, String operation, String members) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(process.address().resolve(path)).timeout(Patience.MAX);
+    for (int at = 0; at < headers.size(); at += 2) {
+      request.header(headers.get(at), headers.get(at + 1));
+    }
+    return start(request, operation, members).join();
+  }
+
+  private CompletableFuture<Response> start(
+      HttpRequest.Builder request, String operation, String members) {
     return send(
-        request(key, "/")
+        request
             .header(
                 "X-Amz-Target", (operation.contains(".") ? "" : "DynamoDB_20120810.") + operation)
             .header("Content-Type", "application/x-amz-json-1.0")

@@ -394,6 +394,8 @@ class AccountsTest {
     assertEquals(new CommandRun(0, ""), command("reset", id));
     assertEquals(SEED, server.ids(id, ORDERS));
     assertEquals(List.of("a", "seed"), server.ids(second, ORDERS));
+    assertEquals(new CommandRun(0, ""), command("reset", id, "--from", second));
+    assertEquals(List.of("a", "seed"), server.ids(id, ORDERS));
     assertEquals(new CommandRun(0, ""), command("drop", second));
     assertEquals(new CommandRun(0, DEFAULT + "\n" + id + "\n"), command("list"));
     assertEquals(
