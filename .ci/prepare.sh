@@ -97,6 +97,9 @@ if [[ -n $privileged ]]; then
   require curl curl
   require ps procps
   /usr/bin/python3 -c 'import ensurepip, xdist' 2>/dev/null || missing+=(python3-venv python3-pytest-xdist)
+  [[ $needed != *" package "* ]] ||
+    /usr/bin/python3 -c 'import cryptography, jinja2, responses, werkzeug, xmltodict, yaml' 2>/dev/null ||
+    missing+=(python3-{cryptography,jinja2,responses,werkzeug,xmltodict,yaml})
 fi
 ((${#missing[@]} == 0)) || install_packages "${missing[@]}" || fail "failed to install ${missing[*]}"
 
@@ -115,6 +118,15 @@ if [[ -n $privileged ]]; then
     python3 -m venv "$work/python"
     "$work/python/bin/pip" install -q awscli==1.45.11 -r examples/pytest/requirements.txt || fail "no AWS CLI or boto3"
     PATH=$work/python/bin:$PATH
+  fi
+  # Debian 12 has moto's dependencies, but not moto.
+  if [[ $needed == *" package "* ]]; then
+    if command -v micromamba >/dev/null; then
+      micromamba create -q -y --no-deps -p "$work/moto" -c conda-forge moto=5.1.22
+    else
+      python3 -m pip install -q --no-deps --target "$work/moto" moto==5.1.22
+    fi || fail "no moto"
+    export MOTO_MODULE=$work/moto/moto
   fi
 fi
 if [[ $(git rev-parse --is-shallow-repository) == true ]]; then
