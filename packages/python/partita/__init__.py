@@ -3,6 +3,7 @@
 from ._account import Account, ClientOptions
 from ._child import StartError
 from ._controls import Controls
+from ._redirect import allow_endpoint
 from ._requests import Request, Requests
 from ._server import Partita, start
 from ._triggers import TriggerError
@@ -18,5 +19,6 @@ __all__ = [
     "StartError",
     "TriggerError",
     "WorkerAccount",
+    "allow_endpoint",
     "start",
 ]

@@ -4,6 +4,7 @@ from typing import TypedDict
 
 from ._admin import request
 from ._controls import Controls
+from ._redirect import allow_account
 from ._requests import Requests
 
 
@@ -31,6 +32,7 @@ class Account:
         self.id = account_id
         self.controls = Controls(lambda: endpoint, account_id)
         self.requests = Requests(lambda: endpoint, account_id)
+        allow_account(endpoint, account_id)
 
     @property
     def client_options(self) -> ClientOptions:

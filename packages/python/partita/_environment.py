@@ -28,10 +28,14 @@ def client_variables(account: Account, region: str) -> dict[str, str | None]:
     if no_proxy != "*":
         hosts = [*no_proxy.split(","), urlsplit(account.endpoint).hostname]
         no_proxy = ",".join(dict.fromkeys(host for host in hosts if host))
+    endpoint = f"{account.endpoint}/account/{account.id}"
+    site = os.path.join(os.path.dirname(os.path.abspath(__file__)), "_site")
+    path = [site, *os.environ["PYTHONPATH"].split(os.pathsep)] if os.environ.get("PYTHONPATH") else [site]
     return {
         **dict.fromkeys(_REMOVED),
-        "AWS_ENDPOINT_URL_DYNAMODB": account.endpoint,
-        "AWS_ENDPOINT_URL_DYNAMODB_STREAMS": account.endpoint,
+        "PYTHONPATH": os.pathsep.join(dict.fromkeys(path)),
+        "AWS_ENDPOINT_URL_DYNAMODB": endpoint,
+        "AWS_ENDPOINT_URL_DYNAMODB_STREAMS": endpoint,
         "AWS_REGION": region,
         "AWS_DEFAULT_REGION": region,
         "AWS_ACCESS_KEY_ID": account.id,

@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 from ._account import Account, ClientOptions, client_options, fork
 from ._child import Child, StartError
 from ._controls import Controls
+from ._redirect import allow_endpoint
 from ._requests import Requests
 
 
@@ -55,6 +56,7 @@ class Partita:
                 words = ["--in-memory", "--test-controls", "--port", str(self._port), *self._words]
                 self._endpoint = self._child.serve(words)
                 self._port = urlsplit(self._endpoint).port or 0
+                allow_endpoint(self._endpoint)
                 return
             except BaseException as error:
                 self.stop()

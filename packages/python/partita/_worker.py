@@ -10,12 +10,16 @@ import sys
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import asdict, dataclass
+from typing import Any
 
 from ._account import Account, fork
 from ._admin import request
 from ._child import LAUNCHER, StartError
 from ._environment import change, client_variables
+from ._moto import follow_moto
+from ._redirect import activate
 from ._server import start
+from ._states import States
 from ._triggers import TriggerError, Triggers
 
 # Workers inherit the server in this variable: pytest-xdist's own channel opens after conftest.py
@@ -57,24 +61,48 @@ class Settings:
 
 
 class WorkerAccount(Account):
-    """The account that the AWS variables of this process select. It is reset before each test."""
+    """The account that gets the DynamoDB requests of this process."""
 
-    def __init__(self, account: Account, default_id: str, trigger_words: Sequence[str] | None) -> None:
+    def __init__(
+        self, account: Account, default_id: str, trigger_words: Sequence[str] | None, resets: bool = True
+    ) -> None:
         super().__init__(account.endpoint, account.id)
-        self._default = Account(account.endpoint, default_id)
+        self._default_id = default_id
         self._trigger_words = trigger_words
         self._environment = dict(os.environ)
         self._triggers: Triggers | None = None
+        self._is_delivering = False
+        self._restores = 0
+        self._states = States(self, resets)
 
     def reset(self) -> None:
-        """Restores the initial tables and items, and ends the test controls."""
-        if self._trigger_words is None:
-            super().reset()
-            return
-        self._triggers = self._triggers or Triggers(self._trigger_words, self._environment)
-        self._triggers.send("stop")
-        super().reset()
-        self._triggers.send("start")
+        """Restores the initial tables and items with the suite's set-up, and ends the test controls."""
+        self._restore(self._states.saved)
+        self._start_triggers()
+
+    def _restore(self, source: str | None) -> None:
+        """Copies the account `source`, or else the initial state. Stops the stream handlers."""
+        if self._triggers and self._is_delivering:
+            self._triggers.send("stop")
+        self._is_delivering = False
+        self._restores += 1
+        parameters = {"Account": self.id} if source is None else {"Account": self.id, "From": source}
+        request(self.endpoint, "accounts/reset", parameters, "to reset the account")
+
+    def _start_triggers(self) -> None:
+        if self._trigger_words is not None and not self._is_delivering:
+            self._triggers = self._triggers or Triggers(self._trigger_words, self._environment)
+            self._triggers.send("start")
+            self._is_delivering = True
+
+    def _request_page(self, account_id: str, query: str) -> dict[str, Any] | None:
+        """Requests since the account's last reset; None if the server records none."""
+        try:
+            return request(self.endpoint, f"requests?account={account_id}&{query}", None, "to list the requests")
+        except ValueError as refused:
+            if "inspector is off" in str(refused):
+                return None
+            raise
 
     def wait_for_triggers(self, seconds: float = 30) -> int:
         """Waits until the stream handlers have processed all changes so far, including their own.
@@ -84,20 +112,16 @@ class WorkerAccount(Account):
         return int(self._triggers.send(f"wait {math.ceil(seconds)}")["delivered"])
 
     def _check_keys(self) -> None:
-        """Raises RuntimeError if a client has used another access key. Such requests reach the default
-        account, which all workers share and fork, so that is reset."""
-        try:
-            page = request(self.endpoint, "requests?Limit=1&After=start", None, "to list the requests")
-        except ValueError as refused:
-            if "inspector is off" in str(refused):
-                return
-            raise
-        for stray in page["Requests"]:
-            self._default.reset()
+        """Raises RuntimeError if a client that is not redirected has used another access key at the
+        server's own URL. Such requests reach the default account, which all workers share and fork, so
+        that is reset."""
+        page = self._request_page(self._default_id, "Limit=1&After=start")
+        for stray in page["Requests"] if page else ():
+            request(self.endpoint, "accounts/reset", {"Account": self._default_id}, "to reset the account")
             what = " on ".join(filter(None, (stray["Operation"], stray["TableName"])))
             raise RuntimeError(
                 f"this or a parallel test sent {what} without the worker's access key, so its data was not "
-                "isolated; remove the credentials that the client, a fixture or moto sets"
+                "isolated; give the client the endpoint in AWS_ENDPOINT_URL_DYNAMODB"
             )
 
     def stop_triggers(self) -> None:
@@ -105,6 +129,7 @@ class WorkerAccount(Account):
         if self._triggers:
             self._triggers.close()
         self._triggers = None
+        self._is_delivering = False
 
 
 def _template_variables(settings: Settings, endpoint: str) -> dict[str, str]:
@@ -142,17 +167,20 @@ def _run(settings: Settings, cleanup: ExitStack) -> tuple[str, dict[str, str]]:
 
 
 @contextmanager
-def worker_account(settings: Settings) -> Iterator[WorkerAccount]:
-    """Forks an account, and points the environment of this process at it."""
+def worker_account(settings: Settings, resets: bool) -> Iterator[WorkerAccount]:
+    """Forks an account, and points the environment and the SDK clients of this process at it."""
     with ExitStack() as cleanup:
         endpoint, variables = _run(settings, cleanup)
         account = cleanup.enter_context(fork(endpoint, {}))
         arns = f":{settings.default_account}:table/", f":{account.id}:table/"
         own = {name: value.replace(*arns) for name, value in variables.items()}
         cleanup.callback(change, change({**own, **client_variables(account, settings.region)}))
+        cleanup.callback(activate(endpoint, account.id, settings.region))
         words = None
         if settings.template is not None and settings.triggers is not None:
             words = ["--template", settings.template, "--endpoint", endpoint, *settings.naming, *settings.triggers]
-        worker = WorkerAccount(account, settings.default_account, words)
+        worker = WorkerAccount(account, settings.default_account, words, resets)
+        cleanup.callback(worker._states.close)
         cleanup.callback(worker.stop_triggers)
+        cleanup.enter_context(follow_moto(worker._states))
         yield worker

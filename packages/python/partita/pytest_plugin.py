@@ -27,7 +27,8 @@ _WORKERS: dict[pytest.Config, WorkerAccount] = {}
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("partita_init", "directory with the schemas and items for each test")
     parser.addini("partita_options", "more options of partita start", type="args")
-    parser.addini("partita_worker", "point default AWS clients at an account of each worker", "bool", False)
+    parser.addini("partita_worker", "send DynamoDB requests to an account of each worker", "bool", False)
+    parser.addini("partita_reset", "reset the worker's account before each test", "bool", True)
     parser.addini("partita_template", "template or cdk.out with the worker's tables and variables")
     parser.addini("partita_triggers", "run the stream handlers of partita_template", "bool", False)
     parser.addini("partita_trigger_options", "more options of partita triggers", type="args")
@@ -56,6 +57,8 @@ def _worker_settings(config: pytest.Config) -> Settings | None:
         if config.getini(name) and not config.getini(needed):
             raise pytest.UsageError(f"{name} needs {needed}")
     if not config.getini("partita_worker"):
+        if not config.getini("partita_reset"):
+            raise pytest.UsageError("partita_reset needs partita_worker")
         return None
     template, init = config.getini("partita_template"), config.getini("partita_init")
     return Settings(
@@ -75,7 +78,8 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
         cleanup = ExitStack()
         early_config.add_cleanup(cleanup.close)
         try:
-            _WORKERS[early_config] = cleanup.enter_context(worker_account(settings))
+            resets = early_config.getini("partita_reset")
+            _WORKERS[early_config] = cleanup.enter_context(worker_account(settings, resets))
         except StartError as error:
             raise pytest.UsageError(str(error)) from None
 
@@ -152,21 +156,41 @@ def _settings(request: pytest.FixtureRequest) -> dict[str, Any]:
     }
 
 
+@pytest.hookimpl(hookwrapper=True)
+def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
+    """Keeps what a fixture of several tests writes until its teardown. pytest also runs setUpClass,
+    setUpModule and their like as such fixtures."""
+    worker = _WORKERS.get(request.config)
+    if worker is None or fixturedef.scope == "function":
+        yield
+        return
+    states, layer = worker._states, None
+    states.begin_fixture()
+    mark = states.mark()
+    # Finalizers run in reverse order, so these two enclose the fixture's own.
+    fixturedef.addfinalizer(lambda: layer and states.end_fixture(layer))
+    yield
+    layer = states.keep_fixture(mark)
+    if layer:
+        fixturedef.addfinalizer(states.begin_fixture)
+
+
 @pytest.fixture(autouse=True)
 def _partita_reset(request: pytest.FixtureRequest) -> Iterator[None]:
     worker = _WORKERS.get(request.config)
     if worker is not None:
         if request.node.get_closest_marker("partita") and not {"partita", "partita_account"} & {*request.fixturenames}:
             raise pytest.UsageError("the marker partita does not apply to the worker's account; use the ini file")
-        worker.reset()
+        worker._states.begin_test()
     yield
     if worker is not None:
+        worker._states.end_test()
         worker._check_keys()
 
 
 @pytest.fixture
 def partita_worker(pytestconfig: pytest.Config) -> WorkerAccount:
-    """The account that default clients use, reset for this test."""
+    """The account that gets the requests of all clients."""
     if pytestconfig not in _WORKERS:
         raise pytest.UsageError("the fixture partita_worker needs partita_worker = true in the ini file")
     return _WORKERS[pytestconfig]

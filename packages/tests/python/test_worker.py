@@ -4,8 +4,6 @@ import os
 import re
 import subprocess
 import sys
-import threading
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pytest
@@ -49,26 +47,6 @@ def test_needs_no_fixture():
 """
 
 
-class Decoy(BaseHTTPRequestHandler):
-    def do_POST(self):
-        self.server.calls.append(self.path)
-        self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.send_response(200)
-        self.end_headers()
-        self.wfile.write(b'{"Items": []}')
-
-    do_CONNECT = do_GET = do_PUT = do_POST
-
-
-@pytest.fixture
-def decoy():
-    with HTTPServer(("127.0.0.1", 0), Decoy) as server:
-        server.calls = []
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-        yield server
-        server.shutdown()
-
-
 def python(directory, variables, *words):
     environment = {**os.environ, "HOME": str(directory), **variables}
     pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
@@ -104,15 +82,17 @@ def test_default_clients_ignore_the_shell(tmp_path, decoy):
     assert len(set((tmp_path / "endpoints").read_text().split())) == 1
 
 
-def test_another_key_fails_its_test_and_leaves_nothing(tmp_path):
+def test_another_key_outside_the_sdk_fails_its_test_and_leaves_nothing(tmp_path):
     (tmp_path / "pytest.ini").write_text(f"[pytest]\npartita_worker = true\npartita_init = {TABLES}\n")
     (tmp_path / "test_keys.py").write_text(
         """
-import boto3, partita
+import boto3, json, partita
+from urllib.request import Request, urlopen
 
 def test_first(partita_worker):
-    options = {**partita_worker.client_options, "aws_access_key_id": "testing"}
-    boto3.client("dynamodb", **options).put_item(TableName="Orders", Item={"id": {"S": "stray"}})
+    body = json.dumps({"TableName": "Orders", "Item": {"id": {"S": "stray"}}}).encode()
+    headers = {"X-Amz-Target": "DynamoDB_20120810.PutItem", "Content-Type": "application/x-amz-json-1.0"}
+    urlopen(Request(partita_worker.endpoint, body, headers))
 
 def test_second(partita_worker):
     with partita.Account(partita_worker.endpoint, "000000000000").fork() as fork:
@@ -137,7 +117,7 @@ def test_a_run_that_costs_more_than_its_baseline_fails(tmp_path):
     assert result.returncode == pytest.ExitCode.TESTS_FAILED
 
 
-@pytest.mark.parametrize("setting", ["partita_template = template.yaml", "partita_advise = true"])
+@pytest.mark.parametrize("setting", ["partita_template = template.yaml", "partita_advise = true", "partita_reset = false"])
 def test_a_setting_without_effect_is_refused(tmp_path, setting):
     (tmp_path / "pytest.ini").write_text(f"[pytest]\n{setting}\n")
     result = python(tmp_path, {}, "-m", "pytest")
@@ -156,7 +136,8 @@ import os, boto3
 
 def test_variables(partita_worker):
     names = "STAGE", "DISPUTED", "AWS_REGION", "AWS_ENDPOINT_URL_DYNAMODB"
-    assert [os.environ.get(name) for name in names] == ["test", None, "eu-west-1", partita_worker.endpoint]
+    endpoint = f"{partita_worker.endpoint}/account/{partita_worker.id}"
+    assert [os.environ.get(name) for name in names] == ["test", None, "eu-west-1", endpoint]
     assert os.environ["DATABASE_URL"] == partita_worker.endpoint
     table = boto3.client("dynamodb", **partita_worker.client_options).describe_table(TableName="named")
     assert table["Table"]["TableArn"] == os.environ["TABLE_ARN"]

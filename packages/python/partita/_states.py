@@ -1,0 +1,157 @@
+"""Decides to which state the worker's account returns, and when."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, NamedTuple
+from urllib.parse import quote
+
+from ._admin import request
+
+if TYPE_CHECKING:
+    from ._worker import WorkerAccount
+
+
+_READS = "Get", "BatchGet", "TransactGet", "Query", "Scan", "Search", "Describe", "List"
+
+
+class Mark(NamedTuple):
+    """A position in the account's requests, which come from any process. A reset empties their list."""
+
+    restores: int
+    after: str
+
+
+@dataclass(eq=False)
+class Layer:
+    """The changes of one fixture. `below` is the state without them, unless `is_mixed`: then it also
+    has those of a fixture that has ended."""
+
+    below: str | None
+    is_mixed: bool = False
+
+
+class States:
+    """A saved state is the id of a fork of the worker's account; None stands for its initial state."""
+
+    def __init__(self, worker: WorkerAccount, resets: bool) -> None:
+        self.saved: str | None = None
+        self._worker = worker
+        self._resets = resets
+        self._layers: list[Layer] = []
+        self._imports: Mark | None = Mark(0, "start")
+        self._in_test = False
+        # Whether the account needs a reset before anything else uses it.
+        self._is_stale = False
+        # What moto's resets return to: data from outside its mocks is not theirs to remove.
+        self._before_mock: str | None = None
+        self.open_mocks = 0
+
+    def begin_test(self) -> None:
+        self._keep_imports()
+        if self._resets:
+            self._drop_mock()
+            self._worker._restore(self.saved)
+        else:
+            self._discard_mock()
+        self._worker._start_triggers()
+        self._in_test = True
+        self._is_stale = self._resets
+
+    def end_test(self) -> None:
+        self._in_test = False
+
+    def begin_fixture(self) -> None:
+        """Call it before the set-up or teardown of a fixture that outlives a test."""
+        self._keep_imports()
+        if self._in_test:  # The test has requested it by name, and still needs its own changes.
+            return
+        if self._is_stale:
+            self._drop_mock()
+            self._worker._restore(self.saved)
+            self._is_stale = False
+        else:
+            self._discard_mock()
+
+    def mark(self) -> Mark:
+        page = self._worker._request_page(self._worker.id, "Limit=1") if self._resets else None
+        return Mark(self._worker._restores, page["Next"] if page else "start")
+
+    def _has_changed(self, since: Mark) -> bool:
+        after, more = since.after, True
+        while more and since.restores == self._worker._restores:
+            page = self._worker._request_page(self._worker.id, f"Limit=100&After={quote(after)}")
+            if page is None:  # Then saving is harmless, unless it includes the changes of a test.
+                return not self._in_test
+            if page["Dropped"] or not all(each["Operation"].startswith(_READS) for each in page["Requests"]):
+                return True
+            after, more = page["Next"], page["More"]
+        return more
+
+    def keep_fixture(self, since: Mark) -> Layer | None:
+        """Saves what a set-up has changed; None if there is nothing."""
+        if not self._resets or not self._has_changed(since):
+            return None
+        layer = Layer(self.saved)
+        self._save()
+        self._layers.append(layer)
+        return layer
+
+    def end_fixture(self, layer: Layer) -> None:
+        """Call it after the teardown."""
+        at = self._layers.index(layer)
+        del self._layers[at]
+        ended = self.saved
+        if at == len(self._layers) and not layer.is_mixed:
+            self.saved, self._is_stale = layer.below, True
+        else:
+            # pytest sets fixtures up on first use, so one that lives longer can lie on top. Then
+            # only the teardown can remove this one's changes.
+            self._save()
+            self._drop(layer.below)
+            for later in self._layers[at:]:
+                later.is_mixed = True
+        self._drop(ended)
+
+    def begin_mock(self, reset: bool) -> None:
+        if self._before_mock is None:
+            self._before_mock = self._fork()
+        elif reset:
+            self.reset_mock()
+
+    def reset_mock(self) -> None:
+        self._worker._restore(self._before_mock or self.saved)
+        if self._in_test:
+            self._worker._start_triggers()
+
+    def close(self) -> None:
+        for state in self.saved, self._before_mock, *(layer.below for layer in self._layers):
+            self._drop(state)
+
+    def _keep_imports(self) -> None:
+        since, self._imports = self._imports, None
+        if since is not None and self._resets and self._has_changed(since):
+            self._save()
+
+    def _save(self) -> None:
+        if not self._in_test:
+            self._discard_mock()
+        self.saved = self._fork()
+
+    def _discard_mock(self) -> None:
+        if self._before_mock is not None and not self.open_mocks:
+            self._worker._restore(self._before_mock)
+            self._drop_mock()
+
+    def _drop_mock(self) -> None:
+        if not self.open_mocks:
+            self._drop(self._before_mock)
+            self._before_mock = None
+
+    def _fork(self) -> str:
+        parameters = {"From": self._worker.id}
+        return str(request(self._worker.endpoint, "accounts/fork", parameters, "to save the account")["Account"])
+
+    def _drop(self, state: str | None) -> None:
+        if state is not None:
+            request(self._worker.endpoint, "accounts/drop", {"Account": state}, "to drop a saved state")

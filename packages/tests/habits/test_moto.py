@@ -1,0 +1,80 @@
+"""What suites expect of moto. The tests run in this order."""
+
+import unittest
+
+import boto3
+import moto
+import pytest
+from shop import client, create, keys, put, tables
+
+mock_aws = getattr(moto, "mock_aws", None) or moto.mock_dynamodb
+mock_s3 = getattr(moto, "mock_aws", None) or moto.mock_s3
+
+
+@mock_aws
+@mock_s3
+def test_dynamodb_is_partita_and_s3_is_moto(partita_worker):
+    dynamodb, s3 = boto3.client("dynamodb"), boto3.client("s3")
+    create("Mocked", dynamodb)
+    s3.create_bucket(Bucket="invoices")
+    assert [bucket["Name"] for bucket in s3.list_buckets()["Buckets"]] == ["invoices"]
+    partita_worker.controls.fail("Mocked", "conflict", count=100)
+    with pytest.raises(dynamodb.exceptions.TransactionConflictException):
+        put("Mocked", "a", dynamodb)
+
+
+def test_each_mock_begins_without_the_data_of_the_last():
+    assert "Mocked" not in tables()
+    create("Outside")
+    for key in "ab":
+        with mock_aws():
+            create("Mocked")
+            put("Outside", key)
+            assert keys("Outside") == {key}
+
+
+@mock_aws
+def test_tables_are_active_and_have_the_arns_of_moto():
+    dynamodb = boto3.client("dynamodb", region_name="eu-west-1")
+    arn = "arn:aws:dynamodb:eu-west-1:123456789012:table/Mocked"
+    table = create("Mocked", dynamodb)
+    assert (table["TableArn"], table["TableStatus"]) == (arn, "ACTIVE")
+    dynamodb.tag_resource(ResourceArn=arn, Tags=[{"Key": "a", "Value": "b"}])
+    dynamodb.put_item(TableName=arn, Item={"id": {"S": arn}, "TableArn": {"S": arn}})
+    assert client.get_item(TableName="Mocked", Key={"id": {"S": arn}})["Item"]["TableArn"] == {"S": arn}
+
+
+@mock_aws
+class TestDecorated(unittest.TestCase):
+    def setUp(self):
+        create("Mocked")
+
+    def test_first(self):
+        put("Mocked", "a")
+
+    def test_second(self):
+        assert keys("Mocked") == set()
+
+
+@pytest.fixture(scope="class")
+def mocked():
+    with mock_aws():
+        create("Mocked")
+        yield
+
+
+@pytest.mark.usefixtures("mocked")
+class TestInAFixture:
+    @pytest.mark.parametrize("key", "ab")
+    def test_the_table_remains(self, key):
+        with mock_s3():
+            put("Mocked", key)
+        assert key in keys("Mocked")
+
+
+def test_the_reset_of_the_server_mode():
+    from moto.moto_api._internal.models import moto_api_backend
+
+    create("Mocked")
+    moto_api_backend.reset()
+    assert "Mocked" not in tables()

@@ -1,0 +1,28 @@
+"""Runs the suites in ../habits, which are written for DynamoDB Local or moto, with partita_worker."""
+
+import shutil
+from pathlib import Path
+
+from test_worker import python
+
+HABITS = Path(__file__).resolve().parent.parent / "habits"
+
+
+def run(tmp_path, variables, files, *settings):
+    project = shutil.copytree(HABITS, tmp_path, dirs_exist_ok=True)
+    options = [word for setting in ("partita_worker=true", *settings) for word in ("-o", setting)]
+    result = python(project, variables, "-m", "pytest", *options, *files)
+    assert result.returncode == 0, result.stdout
+    return result.stdout
+
+
+def test_with_resets(tmp_path, decoy):
+    (tmp_path / ".aws").mkdir()
+    (tmp_path / ".aws/credentials").write_text("[default]\naws_access_key_id = REAL\naws_secret_access_key = real\n")
+    files = "test_scopes.py", "test_clients.py", "test_moto.py"
+    run(tmp_path, {"DECOY": f"http://localhost:{decoy.server_port}"}, files)
+    assert decoy.calls == ["/allowed"]
+
+
+def test_without_resets(tmp_path):
+    run(tmp_path, {}, ["test_moto.py", "test_in_order.py"], "partita_reset=false")
