@@ -1,8 +1,13 @@
 "use strict";
 
-const http = require("node:http");
+const http = require("http");
 
 const TIMEOUT_MILLIS = 300_000;
+
+// Mocks such as nock replace the function, and stay after the file that loaded them.
+const UNMOCKED = Symbol.for("partita.request");
+/** @type {typeof http.request} */
+const httpRequest = (Object(http)[UNMOCKED] ??= http.request);
 
 /**
  * Sends a POST to the admin API, or a GET without `parameters`.
@@ -12,14 +17,32 @@ const TIMEOUT_MILLIS = 300_000;
  * @param {string} subject names the request if the server refuses it
  * @returns {Promise<Record<string, unknown>>}
  */
-async function request(endpoint, path, parameters, subject) {
-  const url = `${endpoint}/_partita/${path}`;
+function request(endpoint, path, parameters, subject) {
+  return exchange(`${endpoint}/_partita/${path}`, { "Content-Type": "application/json" }, parameters, subject);
+}
+
+/**
+ * Sends a DynamoDB request to an account.
+ * @param {string} endpoint @param {string} account @param {string} operation @param {object} members
+ */
+function send(endpoint, account, operation, members) {
+  const headers = {
+    "Content-Type": "application/x-amz-json-1.0",
+    "X-Amz-Target": `DynamoDB_20120810.${operation}`,
+  };
+  return exchange(`${endpoint}/account/${account}`, headers, members, operation);
+}
+
+/**
+ * @param {string} url @param {Record<string, string>} headers @param {object | undefined} parameters @param {string} subject
+ * @returns {Promise<Record<string, unknown>>}
+ */
+async function exchange(url, headers, parameters, subject) {
   const method = parameters ? "POST" : "GET";
-  const headers = { "Content-Type": "application/json" };
   /** @type {http.IncomingMessage} */
   const response = await new Promise((resolve, reject) => {
     // A pooled connection would be stale after a restart.
-    const sent = http.request(url, { method, headers, agent: false, timeout: TIMEOUT_MILLIS }, resolve);
+    const sent = httpRequest(url, { method, headers, agent: false, timeout: TIMEOUT_MILLIS }, resolve);
     sent.on("timeout", () => sent.destroy(new Error(`no response from ${url}`)));
     sent.on("error", reject).end(parameters && JSON.stringify(parameters));
   });
@@ -29,4 +52,4 @@ async function request(endpoint, path, parameters, subject) {
   return JSON.parse(content);
 }
 
-module.exports = { request };
+module.exports = { request, send };

@@ -1,9 +1,9 @@
 "use strict";
 
-const { spawn } = require("node:child_process");
-const { createInterface } = require("node:readline");
+const { spawn } = require("child_process");
+const { createInterface } = require("readline");
 // Not the globals, which a test may replace with fake timers.
-const { setTimeout, clearTimeout } = require("node:timers");
+const { setTimeout, clearTimeout } = require("timers");
 
 const START_MILLIS_MAX = 600_000;
 const STOP_MILLIS_MAX = 60_000;

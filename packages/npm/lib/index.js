@@ -1,11 +1,12 @@
 "use strict";
 
-const path = require("node:path");
+const path = require("path");
 const { Account, clientConfig, fork } = require("./account.js");
 const { Child } = require("./child.js");
 const { TestControls } = require("./controls.js");
 const { Requests } = require("./requests.js");
 const { findLauncher } = require("./launcher.js");
+const { redirection } = require("./native.js");
 const { SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 const { workerAccount, WorkerAccount } = require("./worker.js");
 
@@ -83,6 +84,7 @@ class Partita {
       const words = ["--in-memory", "--test-controls", "--port", this.#port, ...this.#words];
       this.#endpoint = await this.#child.serve(words);
       this.#port = new URL(this.#endpoint).port;
+      redirection().keepReachable(this.#endpoint);
     } catch (error) {
       await this.#child.stop();
       this.#child = this.#endpoint = undefined;

@@ -1,7 +1,7 @@
 "use strict";
 
-const fs = require("node:fs");
-const path = require("node:path");
+const fs = require("fs");
+const path = require("path");
 
 const PLATFORMS = ["linux-x64", "linux-arm64", "darwin-arm64"];
 

@@ -4,11 +4,18 @@ const { execFile } = require("node:child_process");
 const path = require("node:path");
 const { promisify } = require("node:util");
 const { adviseOn } = require("./advise.js");
+const { fillIn } = require("./environment.js");
 const { start } = require("./index.js");
 const { findLauncher } = require("./launcher.js");
+const { redirection } = require("./native.js");
+const { targetOf } = require("./worker.js");
 
 /**
  * @typedef {object} WorkerSettings
+ * @property {"test" | "file" | false} [reset] What begins with a fresh account; by default, each test.
+ *   With `false`, all workers and the global set-up share one account.
+ * @property {boolean | number[]} [redirect] Sends DynamoDB requests to the worker's account, whatever
+ *   their endpoint; on by default. An array has local ports at which Partita also takes all connections.
  * @property {string} [template] A CloudFormation, SAM or Serverless file, or `cdk.out`. Its tables
  *   are created, and the variables of its functions are set.
  * @property {boolean | string[]} [triggers] Runs the template's stream handlers. An array has more
@@ -18,6 +25,8 @@ const { findLauncher } = require("./launcher.js");
  * @property {string} [init] A directory with schemas and items, as for `--init`.
  * @property {string[]} [options] More options of `partita start`.
  */
+
+const SETTINGS = ["reset", "redirect", "template", "triggers", "advise", "init", "options"];
 
 /**
  * The values of an option, in order.
@@ -53,23 +62,34 @@ async function variablesOf(words) {
   return agreed;
 }
 
-/**
- * Starts the server of a test run.
- * @param {WorkerSettings} settings
- * @param {string} root the base of relative paths
- * @returns {Promise<{ run: import("./worker.js").Run, stop: () => Promise<void> }>}
- */
-async function startRun({ template, triggers = false, advise = false, init, options = [], ...unknown }, root) {
-  for (const name of Object.keys(unknown)) {
-    throw new TypeError(`unknown setting ${name}; the settings are template, triggers, advise, init and options`);
+/** @param {WorkerSettings} settings */
+function check(settings) {
+  for (const name of Object.keys(settings).filter((each) => !SETTINGS.includes(each))) {
+    throw new TypeError(`unknown setting ${name}; the settings are ${SETTINGS.join(", ")}`);
   }
+  const { reset = "test", redirect = true, template, triggers = false, advise = false, options = [] } = settings;
   if (!Array.isArray(options)) throw new TypeError("options must be an array of strings");
   for (const [name, value] of Object.entries({ triggers, advise })) {
     if (typeof value !== "boolean" && !Array.isArray(value)) {
       throw new TypeError(`${name} must be a boolean or an array of strings`);
     }
   }
+  if (!["test", "file", false].includes(reset)) throw new TypeError('reset must be "test", "file" or false');
+  const isPorts = Array.isArray(redirect) && redirect.every((port) => Number.isInteger(port) && port > 0 && port < 65536);
+  if (typeof redirect !== "boolean" && !isPorts) throw new TypeError("redirect must be a boolean or an array of ports");
   if (triggers && template === undefined) throw new TypeError("triggers needs a template");
+  if (triggers && !reset) throw new TypeError('triggers needs an account for each worker; set reset to "file"');
+}
+
+/**
+ * Starts the server of a test run, and redirects this process to the account that the workers fork.
+ * @param {WorkerSettings} settings
+ * @param {string} root the base of relative paths
+ * @returns {Promise<{ run: import("./worker.js").Run, stop: () => Promise<void> }>}
+ */
+async function startRun(settings, root) {
+  check(settings);
+  const { reset = "test", redirect = true, template, triggers = false, advise = false, init, options = [] } = settings;
   const sources = [template, init].flatMap((each) => (each === undefined ? [] : [path.resolve(root, each)]));
   const [region = "us-east-1"] = valuesOf(options, "--region");
   const [account = "000000000000"] = valuesOf(options, "--account-id");
@@ -80,9 +100,11 @@ async function startRun({ template, triggers = false, advise = false, init, opti
   const partita = await start({ options: [...sources.map((each) => `--init=${each}`), ...options, ...flags] });
   const { endpoint } = partita;
   const words = [sources[0], "--endpoint", endpoint, "--region", region, "--account", account, ...naming];
-  let variables;
+  let variables, base;
   try {
     variables = template === undefined ? {} : await variablesOf(words);
+    // Not the default account, in which every request is a stray one.
+    base = (await partita.fork()).id;
   } catch (error) {
     await partita.stop();
     throw error;
@@ -90,14 +112,18 @@ async function startRun({ template, triggers = false, advise = false, init, opti
   const triggerWords = triggers
     ? ["--template", sources[0], "--endpoint", endpoint, ...naming, ...(triggers === true ? [] : triggers)]
     : undefined;
+  const run = { endpoint, region, account, base, reset, redirect, variables, triggerWords };
+  if (redirect) fillIn(process.env, region);
+  redirection().redirectTo(targetOf(run, base));
   const stop = async () => {
+    redirection().redirectTo(undefined);
     try {
       if (advise) adviseOn(endpoint, advise === true ? [] : advise, root);
     } finally {
       await partita.stop();
     }
   };
-  return { run: { endpoint, region, account, variables, triggerWords }, stop };
+  return { run, stop };
 }
 
 module.exports = { startRun };

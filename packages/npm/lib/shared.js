@@ -9,6 +9,9 @@ const JEST_RUN = "SHARED_PARTITA_JEST_RUN";
 /** The global in which the preset's set-up leaves the function that stops that server. */
 const JEST_STOP = Symbol.for("partita.stop");
 
+/** The global in which `withPartita` leaves its settings for the global set-up. */
+const JEST_CONFIG = Symbol.for("partita.config");
+
 /** Longer than the server's own limits, whose errors say more. */
 const HOOK_MILLIS_MAX = 1_500_000;
 
@@ -18,4 +21,4 @@ function withAccounts({ options = [], ...others } = {}) {
   return { ...others, options: Array.isArray(options) ? [...options, "--accounts"] : options };
 }
 
-module.exports = { HOOK_MILLIS_MAX, JEST_RUN, JEST_STOP, SHARED_ENDPOINT, withAccounts };
+module.exports = { HOOK_MILLIS_MAX, JEST_CONFIG, JEST_RUN, JEST_STOP, SHARED_ENDPOINT, withAccounts };

@@ -1,7 +1,7 @@
 "use strict";
 
-const { spawn } = require("node:child_process");
-const { createInterface } = require("node:readline");
+const { spawn } = require("child_process");
+const { createInterface } = require("readline");
 const { findLauncher } = require("./launcher.js");
 
 const OUTPUT_LINES_MAX = 50;

@@ -6,8 +6,7 @@ import { fileURLToPath } from "node:url";
 const sibling = (name) => fileURLToPath(new URL(name, import.meta.url));
 
 /**
- * Points default AWS SDK clients at an account of the worker before any test file loads, and resets
- * that account before each test.
+ * Sends all DynamoDB requests to an account of the worker, which by default is reset before each test.
  * @param {import("./run.js").WorkerSettings} [settings] Paths are relative to the project's root.
  */
 export function partita(settings = {}) {
@@ -17,9 +16,10 @@ export function partita(settings = {}) {
     config(config) {
       // Changed in place, because Vite would merge a result after the project's own set-up files.
       const test = (/** @type {{ test?: TestConfig }} */ (config).test ??= {});
-      test.globalSetup = [sibling("vitest-global.mjs"), test.globalSetup ?? []].flat();
+      test.globalSetup = [sibling("vitest-global.mjs"), test.globalSetup ?? [], sibling("vitest-global-end.mjs")].flat();
       test.setupFiles = [sibling("vitest-worker.mjs"), test.setupFiles ?? []].flat();
-      test.sequence = { ...test.sequence, setupFiles: "list" };
+      // Vitest 1 would run hooks in parallel, and so beside the reset.
+      test.sequence = { hooks: "stack", ...test.sequence, setupFiles: "list" };
       test.provide = { ...test.provide, partitaSettings: settings };
     },
   };

@@ -1,6 +1,10 @@
-import { beforeAll, beforeEach, inject } from "vitest";
+import * as vitest from "vitest";
 import { HOOK_MILLIS_MAX } from "./shared.js";
 import { enter } from "./worker.js";
+
+/** @typedef {{ tasks: (Suite | {})[] }} Suite */
+
+const { beforeAll, beforeEach, inject } = vitest;
 
 // The worker of a killed Vitest would spin forever, and keep its stream handlers running.
 const WATCHED = Symbol.for("partita.watched");
@@ -9,21 +13,47 @@ if (!Reflect.has(globalThis, WATCHED)) {
   process.once("disconnect", () => process.kill(process.pid));
 }
 
-const account = await enter(inject(/** @type {never} */ ("partitaRun")));
+/** @type {import("./worker.js").Run} */
+const run = inject(/** @type {never} */ ("partitaRun"));
+const account = await enter(run);
+
+// Vitest 4.1 has moved this function, and early versions lack it.
+const OLD_MODULE = "vitest/suite";
+/** @type {((suite: Suite) => Record<string, Function[]>) | undefined} */
+const hooksOf = Object(vitest).TestRunner?.getSuiteHooks ?? (await import(/* @vite-ignore */ OLD_MODULE)).getHooks;
+
+/** @param {Suite} suite */
+function addScopes(suite) {
+  for (const child of suite.tasks) {
+    if (!("tasks" in child)) continue;
+    const hooks = hooksOf?.(child);
+    if (hooks?.beforeAll.length) {
+      hooks.beforeAll.unshift(() => account.openScope());
+      hooks.afterAll.push(() => account.closeScope());
+    }
+    addScopes(child);
+  }
+}
 
 // Unlike afterAll, this teardown always runs after the file's own hooks.
-beforeAll(
-  () => async () => {
-    await account.stopTriggers();
-    await account.drop();
-  },
-  HOOK_MILLIS_MAX,
-);
+beforeAll(function () {
+  // The file is the first or second argument, and Vitest 4.1 takes a named parameter for a fixture.
+  /** @type {Suite} */
+  const file = [...arguments].findLast((each) => Array.isArray(each?.tasks));
+  if (hooksOf) addScopes(file);
+  else if (run.reset === "test" && file.tasks.some((task) => "tasks" in task)) {
+    console.warn('partita: with this Vitest, resets remove what beforeAll writes inside describe; upgrade, or set reset: "file"');
+  }
+  return async () => {
+    await account.endFile();
+    if (run.reset) await account.drop();
+  };
+}, HOOK_MILLIS_MAX);
 
 beforeEach(async ({ task }) => {
-  if (task.concurrent) {
-    throw new Error("tests that share a worker's account cannot run concurrently; put them in separate files");
+  if (task.concurrent && run.reset === "test") {
+    throw new Error('tests that share a worker\'s account cannot run concurrently; use separate files, or reset: "file"');
   }
-  await account.reset();
+  await account.beginTest();
   return () => account.checkKeys();
 }, HOOK_MILLIS_MAX);

@@ -1,9 +1,12 @@
 "use strict";
 
-const { threadId } = require("node:worker_threads");
+// This module and those that it loads omit the prefix "node:", which Jest knows only since version 27.
+const { threadId } = require("worker_threads");
 const { Account } = require("./account.js");
 const { request } = require("./admin.js");
 const { redirectClients } = require("./environment.js");
+const { redirection } = require("./native.js");
+const { Scopes } = require("./scopes.js");
 const { Triggers } = require("./triggers.js");
 
 /**
@@ -11,6 +14,9 @@ const { Triggers } = require("./triggers.js");
  * @property {string} endpoint
  * @property {string} region
  * @property {string} account the default account, which the template's ARNs name
+ * @property {string} base the account of the global set-up, which the workers fork
+ * @property {"test" | "file" | false} reset
+ * @property {boolean | number[]} redirect
  * @property {Record<string, string>} variables of the template's functions
  * @property {string[]} [triggerWords] the options of `partita triggers`, if it runs
  */
@@ -22,27 +28,65 @@ const globals = /** @type {{ [CURRENT]?: WorkerAccount }} */ (globalThis);
 /** 0, the process and the thread. The server's random ids never begin with 0. */
 const WORKER_ID = /^0(\d{7})\d{4}$/;
 
-/** The account that the AWS variables of this worker select. It is reset before each test. */
+/** The account that receives the DynamoDB requests of this worker. */
 class WorkerAccount extends Account {
   /** @type {Triggers | undefined} */
   #triggers;
+  /** Only if each test is reset. @type {Scopes | undefined} */
+  #scopes;
   #run;
   #env;
 
-  /** @param {Run} run @param {string} id */
-  constructor(run, id) {
+  /** @param {Run} run @param {string} id @param {Promise<unknown>} [ready] */
+  constructor(run, id, ready) {
     super(run.endpoint, id);
     this.#run = run;
     this.#env = { ...process.env };
+    if (run.reset === "test") this.#scopes = new Scopes(this, (saved) => this.#restore(saved.id));
+    /** Resolves when the account exists. @internal */
+    this.ready = ready;
   }
 
-  /** Restores the initial tables and items, and ends the test controls. */
+  /**
+   * Restores the tables and items with which this test began, or with `reset: "file"` its file, and
+   * ends the test controls.
+   */
   async reset() {
-    const { triggerWords } = this.#run;
-    if (triggerWords) this.#triggers ??= new Triggers(triggerWords, this.#env);
+    await (this.#scopes?.reset() ?? this.#restore(this.#run.reset ? this.#run.base : undefined));
+    await this.#startTriggers();
+  }
+
+  /** @param {string | undefined} source */
+  async #restore(source) {
     await this.#triggers?.send("stop");
-    await super.reset();
-    await this.#triggers?.send("start");
+    await restore(this.endpoint, this.id, source);
+  }
+
+  async #startTriggers() {
+    const { triggerWords } = this.#run;
+    if (triggerWords) await (this.#triggers ??= new Triggers(triggerWords, this.#env)).send("start");
+  }
+
+  /** @internal */
+  async beginTest() {
+    if (this.#scopes) await this.reset();
+    else if (!this.#triggers) await this.#startTriggers();
+  }
+
+  /** @internal */
+  async openScope() {
+    await this.#scopes?.open();
+  }
+
+  /** @internal */
+  async closeScope() {
+    await this.#scopes?.close();
+  }
+
+  /** @internal */
+  async endFile() {
+    await this.stopTriggers();
+    await this.#scopes?.end();
   }
 
   /**
@@ -56,8 +100,8 @@ class WorkerAccount extends Account {
   }
 
   /**
-   * Rejects if a client has used another access key. Such requests reach the default account, which
-   * all workers share and fork, so that is reset.
+   * Rejects if a client that was not redirected has used another access key. Such requests reach the
+   * default account, which all workers share, so that is reset.
    */
   async checkKeys() {
     const page = await request(this.endpoint, "requests?Limit=1&After=start", undefined, "to list the requests").catch(
@@ -106,32 +150,46 @@ async function dropAbandoned(endpoint) {
   }
 }
 
-/** @param {string} endpoint @param {string} id */
-async function forkOrReset(endpoint, id) {
-  const fork = () => request(endpoint, "accounts/fork", { Account: id }, "to fork an account");
+/** @param {string} endpoint @param {string} id @param {string | undefined} source by default, its state at the fork */
+function restore(endpoint, id, source) {
+  return request(endpoint, "accounts/reset", { Account: id, From: source }, "to reset the account");
+}
+
+/** @param {Run} run @param {string} id */
+async function forkOrReset({ endpoint, base }, id) {
+  const fork = () => request(endpoint, "accounts/fork", { Account: id, From: base }, "to fork an account");
   try {
     await fork();
   } catch (error) {
-    if (String(error).includes(`account ${id} exists`)) return new Account(endpoint, id).reset();
+    if (String(error).includes(`account ${id} exists`)) return void (await restore(endpoint, id, base));
     if (!String(error).includes("limit of")) throw error;
     await dropAbandoned(endpoint);
     await fork();
   }
 }
 
+/** @param {Run} run @param {string} id @returns {import("./routing.js").Target | undefined} */
+function targetOf({ endpoint, account, region, redirect }, id) {
+  return redirect ? { endpoint, id, account, region, ports: redirect === true ? [] : redirect } : undefined;
+}
+
 /**
  * Prepares this worker for a test file. Its id stays the same, because a client that outlives a file
- * keeps its first key.
+ * keeps its first key. Only the account's creation is asynchronous, and requests wait for that.
  * @param {Run} run
  */
 async function enter(run) {
-  const id = `0${String(process.pid).padStart(7, "0")}${String(threadId % 10_000).padStart(4, "0")}`;
+  const own = `0${String(process.pid).padStart(7, "0")}${String(threadId % 10_000).padStart(4, "0")}`;
+  const id = run.reset === false ? run.base : own;
   for (const [name, value] of Object.entries(run.variables)) {
     process.env[name] = value.replaceAll(`:${run.account}:table/`, `:${id}:table/`);
   }
   redirectClients({ endpoint: run.endpoint, id }, run.region);
-  await forkOrReset(run.endpoint, id);
-  return (globals[CURRENT] = new WorkerAccount(run, id));
+  const ready = id === own ? forkOrReset(run, id) : undefined;
+  redirection().redirectTo(targetOf(run, id), ready, globalThis);
+  const account = (globals[CURRENT] = new WorkerAccount(run, id, ready));
+  await ready;
+  return account;
 }
 
 /** The account of this worker. Needs the Vitest plugin or the Jest preset. */
@@ -141,4 +199,4 @@ function workerAccount() {
   return account;
 }
 
-module.exports = { enter, workerAccount, WorkerAccount };
+module.exports = { enter, targetOf, workerAccount, WorkerAccount };

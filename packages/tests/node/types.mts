@@ -1,5 +1,6 @@
 import { shareServer, start, workerAccount, type Account, type Partita } from "partita";
 import { usePartita as withJest } from "partita/jest";
+import { withPartita } from "partita/jest-config";
 import { useAccount, usePartita as withVitest } from "partita/vitest";
 import { partita } from "partita/vitest-plugin";
 
@@ -14,6 +15,7 @@ export const accounts: Account[] = [await servers[0].fork(), useAccount()(), awa
 export const stop: () => Promise<void> = await shareServer({ init: "tables" });
 
 export const plugin: { name: string } = partita({ template: "cdk.out", triggers: true, advise: ["--baseline", "advice.json"] });
+export const config: { preset: string } = withPartita({ preset: "ts-jest" }, { reset: "file", redirect: [8000] });
 export const delivered: number = await workerAccount().waitForTriggers();
 // @ts-expect-error: not a setting
 partita({ port: 8000 });

@@ -53,7 +53,7 @@ test("without the fixtures, the application calls the decoy", async () => {
 
 const vitest = [commandOf("vitest"), "run"];
 const baseline = (name) => ["--baseline", `../../advice-${name}.json`];
-const globals = (advise) => `--globals=${JSON.stringify({ partita: { init: "../../tables", advise } })}`;
+const globals = (advise, redirect) => `--globals=${JSON.stringify({ partita: { init: "../../tables", advise, redirect } })}`;
 for (const [name, words, advise = false] of [
   ["Vitest", [...vitest, "--minWorkers=2", "--maxWorkers=2"], baseline("accepted")],
   ["Vitest in a thread that keeps its modules", [...vitest, "--pool=threads", "--no-isolate", "--no-file-parallelism"]],
@@ -85,9 +85,9 @@ for (const [name, words] of [
 
 for (const [name, words] of [
   ["Vitest", [...vitest, "first"]],
-  ["Jest", [commandOf("jest"), "first", `--cacheDirectory=${home}/jest`]],
+  ["Jest", [commandOf("jest"), "first", `--cacheDirectory=${home}/jest`, globals(false, false)]],
 ]) {
-  test(`${name} fails a test that uses another key`, async () => {
+  test(`${name} without redirection fails a test that uses another key`, async () => {
     const run = node(words, "worker", { NO_COLOR: "1", STRAY_KEY: "testing" });
     await assert.rejects(run, ({ message }) => {
       assert.match(message, /PutItem on Orders without the worker's access key/);

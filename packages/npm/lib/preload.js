@@ -1,0 +1,3 @@
+"use strict";
+
+require("./redirect.js").redirectAsInherited();

@@ -1,0 +1,1 @@
+require("./scopes.js")(require("@jest/globals"), require("./tables.js").create("File"), "global,preset");

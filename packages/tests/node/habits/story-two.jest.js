@@ -1,0 +1,1 @@
+require("./story.js")({ test }, "two");

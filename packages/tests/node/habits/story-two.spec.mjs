@@ -1,0 +1,4 @@
+import { test } from "vitest";
+import suite from "./story.js";
+
+suite({ test }, "two");
