@@ -7,7 +7,6 @@ import java.io.InterruptedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -86,11 +85,7 @@ final class AdviceReport implements AutoCloseable, ExtensionContext.Store.Closea
     command.addAll(words);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // Without a key, the default account's tables stand in for those of dropped accounts.
-    Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(name -> name.startsWith("AWS_"));
-    environment.put("AWS_CONFIG_FILE", WorkerServer.NO_FILE);
-    environment.put("AWS_SHARED_CREDENTIALS_FILE", WorkerServer.NO_FILE);
-    environment.put("AWS_EC2_METADATA_DISABLED", "true");
+    WorkerEnvironment.withoutAws(builder.environment());
     Process process = builder.start();
     try {
       // Not inherited: Surefire uses this JVM's own output as its channel.

@@ -2,6 +2,7 @@ package dev.partita.junit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.junit.redirect.Redirection;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -83,6 +84,7 @@ final class ChildServer {
     try {
       URI endpoint = current.start(words).get(START_TIMEOUT_MINUTES, TimeUnit.MINUTES);
       port = endpoint.getPort();
+      Redirection.exempt(port);
       return endpoint;
     } catch (ExecutionException | TimeoutException e) {
       discard(current);
@@ -97,6 +99,7 @@ final class ChildServer {
   private void discard(Child failed) {
     failed.process.destroy();
     child = null;
+    Redirection.forget(port);
   }
 
   private static final class Child {

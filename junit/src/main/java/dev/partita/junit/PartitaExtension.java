@@ -5,6 +5,8 @@ import java.lang.annotation.Annotation;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -24,31 +26,10 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
   private static final Namespace NAMESPACE = Namespace.create(PartitaExtension.class);
   private static final ChildServer SERVER = new ChildServer(ServerCommand::create);
   private static final AccountServers ACCOUNTS = new AccountServers(ServerCommand::create);
-  private static final WorkerServer WORKER = new WorkerServer(ServerCommand::create);
+  private static final Set<String> CLAIMS = Set.of("Autowired", "Qualifier", "Mock");
 
-  /** What a running test holds; {@code resources} are closed from the last to the first. */
-  private record Session(Partita partita, List<AutoCloseable> resources) {}
-
-  /** Has no effect for a nested class without its own annotation. */
-  static void resetWorker(ExtensionContext context) throws IOException, InterruptedException {
-    PartitaWorker worker = find(context, PartitaWorker.class);
-    if (worker != null) {
-      reset(worker, context);
-    }
-  }
-
-  private static Partita reset(PartitaWorker worker, ExtensionContext context)
-      throws IOException, InterruptedException {
-    List<String> options = options(worker.init(), worker.options());
-    AdviceReport report = AdviceReport.of(context);
-    if (report == null) {
-      return WORKER.reset(options);
-    }
-    report.requireSame(options);
-    Partita partita = WORKER.reset(options);
-    report.include(WORKER.database());
-    return partita;
-  }
+  /** What a test or class holds; {@code resources} are closed from the last to the first. */
+  record Session(Partita partita, List<AutoCloseable> resources) {}
 
   @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
@@ -67,7 +48,7 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
       throw new ExtensionConfigurationException(
           "@PartitaWorker excludes Partita's other annotations on " + context.getDisplayName());
     } else if (worker != null) {
-      Partita partita = reset(worker, context);
+      Partita partita = WorkerStart.SCOPES.beginTest();
       resources.add(() -> WorkerServer.checkKeys(partita));
       return new Session(partita, resources);
     } else if (test != null && account != null) {
@@ -84,7 +65,7 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
     return start(context.getParent().orElseThrow());
   }
 
-  private static <A extends Annotation> @Nullable A find(ExtensionContext context, Class<A> type) {
+  static <A extends Annotation> @Nullable A find(ExtensionContext context, Class<A> type) {
     return AnnotationSupport.findAnnotation(context.getElement(), type).orElse(null);
   }
 
@@ -109,17 +90,28 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
     Class<?> type = parameter.getParameter().getType();
+    // By name, because the SDK is optional.
+    boolean isClient =
+        type.getName().equals(SdkClients.DYNAMODB) || type.getName().equals(SdkClients.STREAMS);
     return type == Partita.class
         || type == TestControls.class
-        // By name, because the SDK is optional.
-        || type.getName().equals(SdkClients.DYNAMODB)
-        || type.getName().equals(SdkClients.STREAMS);
+        || (isClient && !isClaimed(parameter));
+  }
+
+  /** Whether Spring or Mockito supplies the parameter. JUnit refuses two resolvers. */
+  private static boolean isClaimed(ParameterContext parameter) {
+    return Stream.of(parameter.getParameter(), parameter.getDeclaringExecutable())
+        .flatMap(element -> Stream.of(element.getAnnotations()))
+        .anyMatch(annotation -> CLAIMS.contains(annotation.annotationType().getSimpleName()));
   }
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
     Class<?> type = parameter.getParameter().getType();
     Session session = context.getStore(NAMESPACE).get(Session.class, Session.class);
+    if (session == null && type != TestControls.class && WorkerStart.nearest(context) != null) {
+      session = WorkerStart.SCOPES.classSession();
+    }
     if (session == null) {
       throw new ParameterResolutionException(
           "Each test gets a new database, so "

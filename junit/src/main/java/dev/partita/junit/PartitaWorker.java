@@ -9,13 +9,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Like {@link PartitaTest}, but also for code that creates its own clients. Before the test class
- * is initialized, it sets the system properties from which the AWS SDK for Java 2 takes its
- * endpoint, region and key. They select one account for the rest of this JVM's life, which is reset
- * to {@code init} before each test.
+ * Like {@link PartitaTest}, but also for code that creates its own clients. A hook in the AWS SDKs
+ * for Java 1 and 2 sends their DynamoDB and Streams requests to one account of this JVM, whatever
+ * their endpoint, region and key.
  *
- * <p>Annotated classes never run concurrently in one JVM. A client that was created earlier is not
- * redirected, so annotate every test class that loads such code. It needs JUnit 5.9.
+ * <p>A reset of that account keeps what static initializers, {@code @BeforeAll} methods and Spring
+ * contexts have set up. Annotated classes never run concurrently in one JVM. Requests before the
+ * first of them are not redirected, so annotate every test class that uses DynamoDB.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -23,9 +23,34 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith({WorkerStart.class, PartitaExtension.class})
 @ResourceLock("dev.partita.junit.worker")
 public @interface PartitaWorker {
+  /** When the changes of tests are discarded. */
+  enum Reset {
+    /** Every test begins with the state that the set-up of its class has left. */
+    EACH_TEST,
+    /** The tests of a class, and of its nested classes, share their data. */
+    EACH_CLASS,
+    /** The class continues with the data of earlier classes. */
+    NEVER
+  }
+
   /** A directory of schemas and items or a template, as for {@code --init}; empty for none. */
   String init() default "";
 
   /** More arguments of {@code partita start}, such as {@code {"--capacity", "enforced"}}. */
   String[] options() default {};
+
+  /** When the account is reset. Test controls end with each test in any case. */
+  Reset reset() default Reset.EACH_TEST;
+
+  /**
+   * A template or {@code cdk.out}; empty for none. Its tables are created, and the environment
+   * variables of its functions become system properties.
+   */
+  String template() default "";
+
+  /** Whether the template's stream handlers run: see {@link Partita#waitForTriggers()}. */
+  boolean triggers() default false;
+
+  /** More arguments of {@code partita triggers}, such as {@code {"--function", "OnOrder"}}. */
+  String[] triggerOptions() default {};
 }

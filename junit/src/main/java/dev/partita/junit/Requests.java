@@ -9,19 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The requests since the start of a test or {@link #clear}. Needs the option {@code --inspect}. */
 public final class Requests {
-  /** A member with a scalar value. The response is flat enough to need no JSON library. */
-  private static final Pattern MEMBER =
-      Pattern.compile("\"(\\w+)\" : (?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|([\\w.+-]+))");
-
-  private static final Pattern ESCAPE = Pattern.compile("\\\\(u\\p{XDigit}{4}|.)");
-
   private final URI endpoint;
   private final String query;
 
@@ -113,27 +104,13 @@ public final class Requests {
   /** The members of the page, then those of each request, which begin with its time. */
   private static List<Map<String, String>> objects(String json) {
     List<Map<String, String>> objects = new ArrayList<>(List.of(new HashMap<>()));
-    for (Matcher member = MEMBER.matcher(json); member.find(); ) {
-      if (member.group(1).equals("Time")) {
+    for (Map.Entry<String, String> member : JsonMembers.of(json)) {
+      if (member.getKey().equals("Time")) {
         objects.add(new HashMap<>());
       }
-      String value =
-          member.group(2) == null
-              ? member.group(3)
-              : ESCAPE.matcher(member.group(2)).replaceAll(Requests::unescape);
-      objects.get(objects.size() - 1).put(member.group(1), value);
+      objects.get(objects.size() - 1).put(member.getKey(), member.getValue());
     }
     return objects;
-  }
-
-  private static String unescape(MatchResult escape) {
-    String code = escape.group(1);
-    int known = "bfnrt".indexOf(code);
-    char character =
-        code.length() > 1
-            ? (char) Integer.parseInt(code.substring(1), 16)
-            : known < 0 ? code.charAt(0) : "\b\f\n\r\t".charAt(known);
-    return Matcher.quoteReplacement(String.valueOf(character));
   }
 
   private static Request request(Map<String, String> members) {

@@ -1,12 +1,13 @@
 package dev.partita.junit;
 
+import dev.partita.junit.redirect.Redirection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
-import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,16 +15,27 @@ import org.jspecify.annotations.Nullable;
  * static fields keep them. Thread-safe.
  */
 final class WorkerServer {
-  private static final String ACCOUNT = "000000000001";
-  private static final String REGION = "--region";
+  private static final String ACCOUNT = Redirection.ACCOUNT;
 
-  /** The SDK treats a profile file that is not a regular file as empty. */
-  static final String NO_FILE = "/dev/null";
+  /** Keeps the initial data: a request with an unknown key can change the default account. */
+  private static final long INITIAL = 90_000_000_000L;
 
   private final ChildServer child;
+  private final WorkerEnvironment environment = new WorkerEnvironment();
   private @Nullable URI endpoint;
-  private @Nullable List<String> running;
+  private @Nullable WorkerSettings running;
+  private @Nullable TriggerProcess triggers;
+  private boolean isDelivering;
   private int starts;
+  private long writesAtStart;
+  private long lastSaved = INITIAL;
+
+  /**
+   * A saved state of the worker's account, which is a fork. It ends with its database.
+   *
+   * @param hasSetUp whether anything was written outside tests since the database had started
+   */
+  record State(int database, String account, boolean hasSetUp) {}
 
   /** One life of the server, between two restarts. */
   record Database(URI endpoint, List<String> options, int number) {}
@@ -32,50 +44,130 @@ final class WorkerServer {
     this.child = new ChildServer(command);
   }
 
-  /** Gives the account the initial data of {@code options}, and points default clients at it. */
-  synchronized Partita reset(List<String> options) throws IOException, InterruptedException {
-    URI current = endpoint;
-    if (current == null || !options.equals(running) || !tryReset(current)) {
-      current = restart(options);
+  /** Makes the server run with {@code settings}, and points default clients at it. */
+  synchronized void use(WorkerSettings settings) throws IOException, InterruptedException {
+    WorkerSettings before = running;
+    if (before == null || !settings.options().equals(before.options()) || !isAlive()) {
+      restart(settings);
+    } else if (!settings.equals(before)) {
+      closeTriggers();
+      running = null;
+      environment.setVariables(settings, endpoint());
+      running = settings;
     }
-    redirectClients(current, region(options));
-    return new Partita(current, ACCOUNT);
+    WorkerEnvironment.setProperties(settings.region());
   }
 
-  /** The database of the last {@link #reset}. */
+  private URI endpoint() {
+    return Objects.requireNonNull(endpoint);
+  }
+
+  /** The database of the last {@link #use}. */
   synchronized Database database() {
-    return new Database(Objects.requireNonNull(endpoint), Objects.requireNonNull(running), starts);
+    return new Database(endpoint(), Objects.requireNonNull(running).options(), starts);
+  }
+
+  synchronized Partita partita() {
+    return new Partita(endpoint(), ACCOUNT, this::deliveringTriggers);
+  }
+
+  private synchronized @Nullable TriggerProcess deliveringTriggers() {
+    return isDelivering ? triggers : null;
+  }
+
+  synchronized State save() {
+    String account = id(++lastSaved);
+    post("accounts/fork?From=" + ACCOUNT + "&Account=" + account, "to save the account");
+    return new State(starts, account, Redirection.writes() > writesAtStart);
+  }
+
+  /** Whether the state exists and has survived. */
+  synchronized boolean has(@Nullable State state) {
+    return state != null && state.database() == starts;
+  }
+
+  /** Restores a saved state, or the initial data if it is null or lost. Stops the triggers. */
+  synchronized void restore(@Nullable State state) throws InterruptedException {
+    if (triggers != null && isDelivering && triggers.isAlive()) {
+      triggers.send("stop");
+    }
+    isDelivering = false;
+    String source = state != null && has(state) ? state.account() : id(INITIAL);
+    post("accounts/reset?Account=" + ACCOUNT + "&From=" + source, "to reset the account");
+  }
+
+  synchronized void drop(@Nullable State state) {
+    if (state != null && has(state)) {
+      try {
+        post("accounts/drop?Account=" + state.account(), "to drop a saved state");
+      } catch (UncheckedIOException died) {
+        // The next test reports it.
+      }
+    }
+  }
+
+  /** Forgets the requests so far, and lets the triggers see all later changes. */
+  synchronized void beginTest() throws IOException, InterruptedException {
+    post("test-controls/reset?account=" + ACCOUNT, "to end the test controls");
+    ifInspected(() -> partita().requests().clear());
+    WorkerSettings settings = Objects.requireNonNull(running);
+    List<String> options = settings.triggers();
+    if (options == null) {
+      return;
+    }
+    TriggerProcess process = triggers;
+    if (process == null || !process.isAlive()) {
+      process = new TriggerProcess(settings, options, endpoint());
+      triggers = process;
+      isDelivering = false;
+    }
+    if (!isDelivering) {
+      process.send("start");
+      isDelivering = true;
+    }
   }
 
   /**
-   * Throws if a client has used another access key. Such requests reach the default account, which
-   * is never reset. Does nothing if the inspector is off.
+   * Throws if a client that no hook has redirected has used another access key. Such requests reach
+   * the default account, which is never reset. Does nothing if the inspector is off.
    */
   static void checkKeys(Partita worker) {
     Requests strays = new Requests(worker.endpoint(), /* account= */ null);
-    Requests.Request first;
-    try {
-      first = strays.first();
-    } catch (IllegalArgumentException refused) {
-      if (String.valueOf(refused.getMessage()).contains("inspector is off")) {
-        return;
+    ifInspected(() -> {
+      Requests.Request first = strays.first();
+      if (first != null) {
+        strays.clear();
+        throw new IllegalStateException(
+            "a client sent "
+                + first.operation()
+                + (first.table().isEmpty() ? "" : " on " + first.table())
+                + " without the worker's access key, so its data was not isolated; remove the"
+                + " credentials that the client or the test sets");
       }
-      throw refused;
-    }
-    if (first != null) {
-      strays.clear();
-      throw new IllegalStateException(
-          "a client sent "
-              + first.operation()
-              + (first.table().isEmpty() ? "" : " on " + first.table())
-              + " without the worker's access key, so its data was not isolated; remove the"
-              + " credentials that the client or the test sets");
+    });
+  }
+
+  private static void ifInspected(Runnable action) {
+    try {
+      action.run();
+    } catch (IllegalArgumentException refused) {
+      if (!String.valueOf(refused.getMessage()).contains("inspector is off")) {
+        throw refused;
+      }
     }
   }
 
-  private boolean tryReset(URI current) {
+  private static String id(long number) {
+    return String.format(Locale.ROOT, "%012d", number);
+  }
+
+  private void post(String path, String subject) {
+    AdminApi.send(endpoint(), "POST", path, subject);
+  }
+
+  private boolean isAlive() {
     try {
-      AdminApi.send(current, "POST", "accounts/reset?Account=" + ACCOUNT, "to reset the account");
+      AdminApi.send(endpoint(), "GET", "accounts", "to list the accounts");
       return true;
     } catch (UncheckedIOException e) {
       System.err.println("Partita has died and is restarted. Its last output:\n" + child.output());
@@ -83,12 +175,23 @@ final class WorkerServer {
     }
   }
 
-  private URI restart(List<String> options) throws IOException, InterruptedException {
+  private void closeTriggers() throws InterruptedException {
+    TriggerProcess process = triggers;
+    triggers = null;
+    isDelivering = false;
+    if (process != null) {
+      process.close();
+    }
+  }
+
+  private void restart(WorkerSettings settings) throws IOException, InterruptedException {
+    closeTriggers();
     running = null;
     starts++;
-    List<String> words = new ArrayList<>(options);
+    writesAtStart = Redirection.writes();
+    List<String> words = new ArrayList<>(settings.options());
     for (String flag : List.of("--accounts", "--inspect")) {
-      if (options.stream().noneMatch(word -> word.equals(flag) || word.startsWith(flag + "="))) {
+      if (words.stream().noneMatch(word -> word.equals(flag) || word.startsWith(flag + "="))) {
         words.add(flag);
       }
     }
@@ -97,39 +200,11 @@ final class WorkerServer {
       throw new IOException("another program has taken " + endpoint + ", which clients still use");
     }
     endpoint = started;
-    AdminApi.send(started, "POST", "accounts/fork?Account=" + ACCOUNT, "to fork an account");
-    running = List.copyOf(options);
-    return started;
-  }
-
-  private static String region(List<String> options) {
-    for (int i = 0; i < options.size(); i++) {
-      if (options.get(i).equals(REGION)) {
-        return options.get(i + 1);
-      } else if (options.get(i).startsWith(REGION + "=")) {
-        return options.get(i).substring(REGION.length() + 1);
-      }
+    for (String account : List.of(ACCOUNT, id(INITIAL))) {
+      post("accounts/fork?Account=" + account, "to fork an account");
     }
-    return "us-east-1";
-  }
-
-  /** System properties take precedence over the SDK's environment variables and profiles. */
-  private static void redirectClients(URI url, String region) {
-    Properties properties = System.getProperties();
-    properties.setProperty("aws.endpointUrlDynamoDb", url.toString());
-    properties.setProperty("aws.endpointUrlDynamoDbStreams", url.toString());
-    properties.setProperty("aws.region", region);
-    properties.setProperty("aws.accessKeyId", ACCOUNT);
-    properties.setProperty("aws.secretAccessKey", "partita");
-    properties.remove("aws.sessionToken");
-    properties.setProperty("aws.profile", "default");
-    properties.setProperty("aws.configFile", NO_FILE);
-    properties.setProperty("aws.sharedCredentialsFile", NO_FILE);
-    properties.setProperty("aws.defaultsMode", "legacy");
-    properties.setProperty("aws.disableEc2Metadata", "true");
-    properties.setProperty("aws.ignoreConfiguredEndpointUrls", "false");
-    properties.setProperty("aws.endpointDiscoveryEnabled", "false");
-    properties.setProperty("aws.useFipsEndpoint", "false");
-    properties.setProperty("aws.useDualstackEndpoint", "false");
+    Redirection.start(started);
+    environment.setVariables(settings, started);
+    running = settings;
   }
 }

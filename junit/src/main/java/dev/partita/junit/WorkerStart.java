@@ -1,29 +1,151 @@
 package dev.partita.junit;
 
+import dev.partita.junit.redirect.Redirection;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
-import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Redirects clients before a {@link PartitaWorker} class is initialized. It is separate from {@link
- * PartitaExtension} because it needs JUnit 5.9.
+ * Reports the life of a {@link PartitaWorker} class to {@link WorkerScopes}. It avoids
+ * TestInstancePreConstructCallback, which the JUnit 5.8 of Spring Boot 2.7 lacks.
  */
-final class WorkerStart implements BeforeAllCallback, TestInstancePreConstructCallback {
-  @Override
-  public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
-    PartitaExtension.resetWorker(context);
+final class WorkerStart
+    implements BeforeAllCallback,
+        AfterEachCallback,
+        TestWatcher,
+        InvocationInterceptor,
+        ParameterResolver {
+  static final WorkerScopes SCOPES = new WorkerScopes(new WorkerServer(ServerCommand::create));
+
+  private static final Namespace NAMESPACE = Namespace.create(WorkerStart.class);
+
+  /** A static {@code @RegisterExtension} field initializes the class before any callback. */
+  WorkerStart() {
+    Redirection.expectWorker();
   }
 
-  /** A single instance for all tests is constructed before {@link #beforeAll}. */
+  /** The annotation that applies to a class; null if another of Partita's is nearer. */
+  static @Nullable PartitaWorker nearest(ExtensionContext context) {
+    PartitaWorker worker = PartitaExtension.find(context, PartitaWorker.class);
+    if (worker != null
+        || PartitaExtension.find(context, PartitaTest.class) != null
+        || PartitaExtension.find(context, PartitaAccount.class) != null) {
+      return worker;
+    }
+    return context.getParent().map(WorkerStart::nearest).orElse(null);
+  }
+
   @Override
-  public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context)
+  public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
+    if (enter(context)) {
+      SCOPES.beginClass();
+    }
+  }
+
+  /** Returns whether the class has a scope. JUnit closes it even if the construction fails. */
+  private static boolean enter(ExtensionContext context) throws IOException, InterruptedException {
+    PartitaWorker worker = nearest(context);
+    if (worker != null && context.getStore(NAMESPACE).get(context.getUniqueId()) == null) {
+      WorkerScopes.Scope scope =
+          SCOPES.enter(context.getRequiredTestClass(), worker, AdviceReport.of(context));
+      context.getStore(NAMESPACE).put(context.getUniqueId(), scope);
+    }
+    return worker != null;
+  }
+
+  @Override
+  public void interceptBeforeAllMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> method,
+      ExtensionContext context)
+      throws Throwable {
+    initialize(context.getRequiredTestClass());
+    SCOPES.keepSharedSetUp();
+    invocation.proceed();
+  }
+
+  @Override
+  public <T> T interceptTestClassConstructor(
+      Invocation<T> invocation,
+      ReflectiveInvocationContext<Constructor<T>> constructor,
+      ExtensionContext context)
+      throws Throwable {
+    beforeConstructor(constructor.getExecutable().getDeclaringClass(), context);
+    try {
+      return invocation.proceed();
+    } catch (Throwable failure) {
+      SCOPES.endTest();
+      throw failure;
+    }
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) {
+    SCOPES.endTest();
+  }
+
+  /** JUnit constructs an instance for a disabled test too. */
+  @Override
+  public void testDisabled(ExtensionContext context, Optional<String> reason) {
+    SCOPES.endTest();
+  }
+
+  /** Supports none. It is the only notice before Spring loads a context for a constructor. */
+  @Override
+  public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+    if (parameter.getDeclaringExecutable() instanceof Constructor<?> constructor) {
+      try {
+        beforeConstructor(constructor.getDeclaringClass(), context);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new ParameterResolutionException("interrupted while Partita was starting", e);
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    throw new ParameterResolutionException("no parameter is supported");
+  }
+
+  /** May be called several times for one constructor. */
+  private static void beforeConstructor(Class<?> type, ExtensionContext context)
       throws IOException, InterruptedException {
-    if (context.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS))) {
-      PartitaExtension.resetWorker(context);
+    // A single instance for all tests is constructed before beforeAll.
+    if (context.getTestMethod().isEmpty() && hasOneInstance(context)) {
+      enter(context);
+    }
+    initialize(type);
+    SCOPES.beforeInstance();
+  }
+
+  private static boolean hasOneInstance(ExtensionContext context) {
+    return context.getTestInstanceLifecycle().equals(Optional.of(Lifecycle.PER_CLASS));
+  }
+
+  /** JUnit would do this next. Apart, what static initializers set up can be told from the rest. */
+  private static void initialize(Class<?> type) {
+    try {
+      Class.forName(type.getName(), true, type.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException("the loader of " + type + " does not find it", e);
     }
   }
 }

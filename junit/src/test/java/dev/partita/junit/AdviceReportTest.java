@@ -46,7 +46,7 @@ class AdviceReportTest {
     }
   }
 
-  private record Run(long passed, long failures, String output) {}
+  record Run(long passed, long failures, String output) {}
 
   /** Calls the public method of a launcher type that accepts these arguments. */
   private static Object call(String type, Object target, String name, Object... arguments)
@@ -63,7 +63,7 @@ class AdviceReportTest {
   }
 
   /** By reflection, because the build tool adds the launcher only at run time. */
-  private static Run run(String setting, Class<?>... classes) throws ReflectiveOperationException {
+  static Run run(String setting, Class<?>... classes) throws ReflectiveOperationException {
     String builder = "core.LauncherDiscoveryRequestBuilder";
     Object request = call(builder, null, "request");
     call(

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.junit.TestControls.Failure;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +17,6 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.TransactionConflictException;
@@ -53,14 +56,21 @@ class PartitaWorkerTest {
     }
 
     @Test
-    void anotherKeyIsReportedOnce(Partita partita) {
-      try (DynamoDbClient stray =
-          DynamoDbClient.builder()
-              .endpointOverride(partita.endpoint())
-              .credentialsProvider(() -> AwsBasicCredentials.create("testing", "testing"))
-              .build()) {
-        assertEquals(1, stray.scan(scan -> scan.tableName("Orders")).count());
-      }
+    void anotherKeyThatNoHookSeesIsReportedOnce(Partita partita) throws Exception {
+      HttpRequest stray =
+          HttpRequest.newBuilder(partita.endpoint())
+              .header("X-Amz-Target", "DynamoDB_20120810.Scan")
+              .header("Content-Type", "application/x-amz-json-1.0")
+              .header(
+                  "Authorization",
+                  "AWS4-HMAC-SHA256 Credential=testing/20270101/us-east-1/dynamodb/aws4_request,"
+                      + " SignedHeaders=host, Signature=0")
+              .header("X-Amz-Date", "20270101T000000Z")
+              .POST(BodyPublishers.ofString("{\"TableName\": \"Orders\"}"))
+              .build();
+      HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+      String response = client.send(stray, BodyHandlers.ofString()).body();
+      assertTrue(response.contains("o-1"), response);
       String message =
           assertThrows(IllegalStateException.class, () -> WorkerServer.checkKeys(partita))
               .getMessage();

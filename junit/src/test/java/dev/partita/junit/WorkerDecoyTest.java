@@ -31,7 +31,8 @@ class WorkerDecoyTest {
     public static void main(String[] arguments) throws Exception {
       if (arguments[0].equals("worker")) {
         ServerClassPath.use();
-        new WorkerServer(ServerCommand::create).reset(List.of("--init=src/test/resources/orders"));
+        List<String> options = List.of("--init=src/test/resources/orders");
+        new WorkerServer(ServerCommand::create).use(new WorkerSettings(options, "", null));
       }
       System.out.println(LoopbackOnly.build(DynamoDbClient.builder()).listTables().tableNames());
       System.out.println(LoopbackOnly.build(DynamoDbStreamsClient.builder()).listStreams());

@@ -1,0 +1,165 @@
+package dev.partita.junit.redirect;
+
+import dev.partita.junit.redirect.Redirection.Route;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.signer.AwsSignerExecutionAttribute;
+import software.amazon.awssdk.awscore.AwsRequest;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.ClientEndpointProvider;
+import software.amazon.awssdk.core.SdkRequest;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttribute;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.core.interceptor.SdkExecutionAttribute;
+import software.amazon.awssdk.core.interceptor.SdkInternalExecutionAttribute;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.IdentityProviders;
+
+/**
+ * The hook in the AWS SDK for Java 2. It also replaces the client's credentials, so that no
+ * profile, role or real key is used.
+ *
+ * <p>It runs with any version of the SDK. What old versions lack is used only in {@link Later}.
+ * Should a future version ignore the redirection, {@link #beforeTransmission} refuses the request.
+ */
+@SuppressWarnings("deprecation") // Old versions have only these attributes.
+public final class Sdk2Hook implements ExecutionInterceptor {
+  private static final String PACKAGE = "software.amazon.awssdk.services.dynamodb.";
+  private static final ExecutionAttribute<Route> ROUTE =
+      // The SDK refuses a name twice, and another class loader may have a copy of this class.
+      new ExecutionAttribute<>("PartitaRoute" + System.identityHashCode(Sdk2Hook.class));
+
+  private final Redirection redirection = new Redirection();
+
+  /** Called by the SDK. */
+  public Sdk2Hook() {}
+
+  @Override
+  public void beforeExecution(Context.BeforeExecution context, ExecutionAttributes attributes) {
+    if (Redirection.isOff() || !context.request().getClass().getName().startsWith(PACKAGE)) {
+      return;
+    }
+    Route route = redirection.route(target(attributes));
+    if (route == Route.DIRECT) {
+      return;
+    }
+    attributes.putAttribute(ROUTE, route);
+    Redirection.count(attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME));
+    if (route == Route.WORKER) {
+      Later.skipEndpointRules(attributes);
+      Later.replaceIdentity(attributes);
+    }
+  }
+
+  private static @Nullable URI target(ExecutionAttributes attributes) {
+    try {
+      return Later.target(attributes);
+    } catch (LinkageError old) {
+      return attributes.getAttribute(SdkExecutionAttribute.CLIENT_ENDPOINT);
+    }
+  }
+
+  @Override
+  public SdkRequest modifyRequest(Context.ModifyRequest context, ExecutionAttributes attributes) {
+    if (attributes.getAttribute(ROUTE) != Route.WORKER) {
+      return context.request();
+    }
+    AwsRequest request = (AwsRequest) context.request();
+    AwsRequestOverrideConfiguration configuration =
+        request
+            .overrideConfiguration()
+            .map(AwsRequestOverrideConfiguration::toBuilder)
+            .orElseGet(AwsRequestOverrideConfiguration::builder)
+            .credentialsProvider(credentials())
+            .build();
+    return request.toBuilder().overrideConfiguration(configuration).build();
+  }
+
+  private static AwsCredentialsProvider credentials() {
+    return StaticCredentialsProvider.create(
+        AwsBasicCredentials.create(Redirection.ACCOUNT, "partita"));
+  }
+
+  @Override
+  public SdkHttpRequest modifyHttpRequest(
+      Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+    Route route = attributes.getAttribute(ROUTE);
+    if (route == null || (route == Route.BY_KEY && Redirection.selectsAccount(key(attributes)))) {
+      return context.httpRequest();
+    }
+    Later.skipEndpointRules(attributes);
+    URI worker = Redirection.endpoint();
+    return context.httpRequest().toBuilder()
+        .protocol(worker.getScheme())
+        .host(worker.getHost())
+        .port(worker.getPort())
+        .encodedPath(worker.getPath())
+        .build();
+  }
+
+  /** New versions resolve the credentials after the interceptors. */
+  private static @Nullable String key(ExecutionAttributes attributes) {
+    AwsCredentials resolved = attributes.getAttribute(AwsSignerExecutionAttribute.AWS_CREDENTIALS);
+    return resolved != null ? resolved.accessKeyId() : Later.key(attributes);
+  }
+
+  @Override
+  public void beforeTransmission(
+      Context.BeforeTransmission context, ExecutionAttributes attributes) {
+    if (attributes.getAttribute(ROUTE) != null) {
+      Redirection.check(context.httpRequest().host(), context.httpRequest().port());
+    }
+  }
+
+  /** Uses fields that old versions lack; there, the first access throws a LinkageError. */
+  private static final class Later {
+    private Later() {}
+
+    /** Since 2.28. */
+    static @Nullable URI target(ExecutionAttributes attributes) {
+      ClientEndpointProvider provider =
+          attributes.getAttribute(SdkInternalExecutionAttribute.CLIENT_ENDPOINT_PROVIDER);
+      return provider.isEndpointOverridden() ? provider.clientEndpoint() : null;
+    }
+
+    /** Since 2.18, the rules run after this hook and would overwrite its URL. */
+    static void skipEndpointRules(ExecutionAttributes attributes) {
+      try {
+        attributes.putAttribute(SdkInternalExecutionAttribute.IS_DISCOVERED_ENDPOINT, true);
+      } catch (LinkageError old) {
+        // There are no rules.
+      }
+    }
+
+    /** Some versions since 2.21 choose the credentials before they call modifyRequest. */
+    static void replaceIdentity(ExecutionAttributes attributes) {
+      try {
+        attributes.putAttribute(
+            SdkInternalExecutionAttribute.IDENTITY_PROVIDERS,
+            IdentityProviders.builder().putIdentityProvider(credentials()).build());
+      } catch (LinkageError old) {
+        // modifyRequest suffices.
+      }
+    }
+
+    static @Nullable String key(ExecutionAttributes attributes) {
+      try {
+        return attributes
+            .getAttribute(SdkInternalExecutionAttribute.IDENTITY_PROVIDERS)
+            .identityProvider(AwsCredentialsIdentity.class)
+            .resolveIdentity()
+            .join()
+            .accessKeyId();
+      } catch (LinkageError old) {
+        return null;
+      }
+    }
+  }
+}
