@@ -187,6 +187,13 @@ class WorkerHookTest {
     }
 
     @Test
+    void anOldClientWithABareHostNeedsNoKeyInTheShell() {
+      var host = new EndpointConfiguration(decoy.getAuthority(), "eu-west-3");
+      var old = AmazonDynamoDBClientBuilder.standard().withEndpointConfiguration(host).build();
+      assertEquals(ORDERS, old.listTables().getTableNames());
+    }
+
+    @Test
     void aProfileNeedNotExist() {
       var builder = at(DynamoDbClient.builder(), decoy, "unused");
       builder.credentialsProvider(ProfileCredentialsProvider.create("work"));

@@ -53,7 +53,6 @@ public final class Sdk2Hook implements ExecutionInterceptor {
     attributes.putAttribute(ROUTE, route);
     Redirection.count(attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME));
     if (route == Route.WORKER) {
-      Later.skipEndpointRules(attributes);
       Later.replaceIdentity(attributes);
     }
   }
@@ -129,7 +128,7 @@ public final class Sdk2Hook implements ExecutionInterceptor {
       return provider.isEndpointOverridden() ? provider.clientEndpoint() : null;
     }
 
-    /** Since 2.18, the rules run after this hook and would overwrite its URL. */
+    /** Since 2.18, the rules would overwrite the URL. 2.21 fails if this precedes modifyRequest. */
     static void skipEndpointRules(ExecutionAttributes attributes) {
       try {
         attributes.putAttribute(SdkInternalExecutionAttribute.IS_DISCOVERED_ENDPOINT, true);
