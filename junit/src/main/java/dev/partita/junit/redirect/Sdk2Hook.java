@@ -26,7 +26,7 @@ import software.amazon.awssdk.identity.spi.IdentityProviders;
  * The hook in the AWS SDK for Java 2. It also replaces the client's credentials, so that no
  * profile, role or real key is used.
  *
- * <p>It runs with any version of the SDK. What old versions lack is used only in {@link Later}.
+ * <p>It runs with any version of the SDK. Using what an old version lacks throws a LinkageError.
  * Should a future version ignore the redirection, {@link #beforeTransmission} refuses the request.
  */
 @SuppressWarnings("deprecation") // Old versions have only these attributes.
@@ -53,13 +53,20 @@ public final class Sdk2Hook implements ExecutionInterceptor {
     attributes.putAttribute(ROUTE, route);
     Redirection.count(attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME));
     if (route == Route.WORKER) {
-      Later.replaceIdentity(attributes);
+      try {
+        Identities.replace(attributes);
+      } catch (LinkageError old) {
+        // modifyRequest suffices.
+      }
     }
   }
 
   private static @Nullable URI target(ExecutionAttributes attributes) {
     try {
-      return Later.target(attributes);
+      // Since 2.28.
+      ClientEndpointProvider provider =
+          attributes.getAttribute(SdkInternalExecutionAttribute.CLIENT_ENDPOINT_PROVIDER);
+      return provider.isEndpointOverridden() ? provider.clientEndpoint() : null;
     } catch (LinkageError old) {
       return attributes.getAttribute(SdkExecutionAttribute.CLIENT_ENDPOINT);
     }
@@ -93,7 +100,12 @@ public final class Sdk2Hook implements ExecutionInterceptor {
     if (route == null || (route == Route.BY_KEY && Redirection.selectsAccount(key(attributes)))) {
       return context.httpRequest();
     }
-    Later.skipEndpointRules(attributes);
+    try {
+      // Endpoint rules would overwrite the URL. 2.21 fails if this is set before modifyRequest.
+      attributes.putAttribute(SdkInternalExecutionAttribute.IS_DISCOVERED_ENDPOINT, true);
+    } catch (LinkageError old) {
+      // There are no rules before 2.18.
+    }
     URI worker = Redirection.endpoint();
     return context.httpRequest().toBuilder()
         .protocol(worker.getScheme())
@@ -106,7 +118,11 @@ public final class Sdk2Hook implements ExecutionInterceptor {
   /** New versions resolve the credentials after the interceptors. */
   private static @Nullable String key(ExecutionAttributes attributes) {
     AwsCredentials resolved = attributes.getAttribute(AwsSignerExecutionAttribute.AWS_CREDENTIALS);
-    return resolved != null ? resolved.accessKeyId() : Later.key(attributes);
+    try {
+      return resolved != null ? resolved.accessKeyId() : Identities.key(attributes);
+    } catch (LinkageError old) {
+      return null;
+    }
   }
 
   @Override
@@ -117,48 +133,24 @@ public final class Sdk2Hook implements ExecutionInterceptor {
     }
   }
 
-  /** Uses fields that old versions lack; there, the first access throws a LinkageError. */
-  private static final class Later {
-    private Later() {}
+  /** A class of its own, because it cannot even be loaded with old versions. */
+  private static final class Identities {
+    private Identities() {}
 
-    /** Since 2.28. */
-    static @Nullable URI target(ExecutionAttributes attributes) {
-      ClientEndpointProvider provider =
-          attributes.getAttribute(SdkInternalExecutionAttribute.CLIENT_ENDPOINT_PROVIDER);
-      return provider.isEndpointOverridden() ? provider.clientEndpoint() : null;
+    /** Some versions choose the credentials before they call modifyRequest. */
+    static void replace(ExecutionAttributes attributes) {
+      attributes.putAttribute(
+          SdkInternalExecutionAttribute.IDENTITY_PROVIDERS,
+          IdentityProviders.builder().putIdentityProvider(credentials()).build());
     }
 
-    /** Since 2.18, the rules would overwrite the URL. 2.21 fails if this precedes modifyRequest. */
-    static void skipEndpointRules(ExecutionAttributes attributes) {
-      try {
-        attributes.putAttribute(SdkInternalExecutionAttribute.IS_DISCOVERED_ENDPOINT, true);
-      } catch (LinkageError old) {
-        // There are no rules.
-      }
-    }
-
-    /** Some versions since 2.21 choose the credentials before they call modifyRequest. */
-    static void replaceIdentity(ExecutionAttributes attributes) {
-      try {
-        attributes.putAttribute(
-            SdkInternalExecutionAttribute.IDENTITY_PROVIDERS,
-            IdentityProviders.builder().putIdentityProvider(credentials()).build());
-      } catch (LinkageError old) {
-        // modifyRequest suffices.
-      }
-    }
-
-    static @Nullable String key(ExecutionAttributes attributes) {
-      try {
-        return attributes
-            .getAttribute(SdkInternalExecutionAttribute.IDENTITY_PROVIDERS)
-            .identityProvider(AwsCredentialsIdentity.class)
-            .resolveIdentity()
-            .join()
-            .accessKeyId();
-      } catch (LinkageError old) {
-        return null;
-      }
+    static String key(ExecutionAttributes attributes) {
+      return attributes
+          .getAttribute(SdkInternalExecutionAttribute.IDENTITY_PROVIDERS)
+          .identityProvider(AwsCredentialsIdentity.class)
+          .resolveIdentity()
+          .join()
+          .accessKeyId();
     }
   }
 }
