@@ -119,6 +119,23 @@ class CrossAccountTest {
   }
 
   @Test
+  void anAwsManagedKeyCannotBeShared() {
+    String encrypt = "'TableName':'orders','SSESpecification':{'Enabled':true,'SSEType':'KMS'%s}";
+    putPolicy(ARN, statement("Allow", ARN, ALL));
+    call(OWNER, "UpdateTable", encrypt.formatted(""));
+    sharedOperations()
+        .forEach((operation, members) -> {
+          if (!operation.matches(".*(Table|Resource)")) {
+            assertRefused("AWS managed key", GUEST, operation, members);
+          }
+        });
+    assertRefused("no resource-based policy", STRANGER, "GetItem", GET);
+    assertTrue(call(OWNER, "GetItem", GET).contains("owned"));
+    call(OWNER, "UpdateTable", encrypt.formatted(",'KMSMasterKeyId':'alias/own'"));
+    assertTrue(call(GUEST, "GetItem", GET).contains("owned"));
+  }
+
+  @Test
   void noPolicyOpensOtherOperations() {
     putPolicy(ARN, statement("Allow", ARN, ALL));
     assertDenied(GUEST, "CreateBackup", NAMED + ",'BackupName':'copy'");

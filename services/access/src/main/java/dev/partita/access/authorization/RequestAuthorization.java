@@ -170,6 +170,18 @@ final class RequestAuthorization {
       if (!decision.allowed()) {
         return deny(call, action, arn, spelling(arn, checks.sentArns()), decision);
       }
+      if (callersAreForeign && needsKey(call.operation) && resources.hasAwsManagedKey(arn)) {
+        Decision unshared = Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.RESOURCE);
+        return deny(
+            call,
+            action,
+            arn,
+            unshared,
+            new ApiError(
+                ErrorType.ACCESS_DENIED,
+                "The table is encrypted with an AWS managed key,"
+                    + " which another account cannot use"));
+      }
       lackedSchema |= ItemAccess.lackedSchema(check.keys());
       if (!isListed(verdicts, action, arn)) {
         verdicts.add(new Verdict(call.requester, call.operation, action, arn, decision, ""));
@@ -185,6 +197,14 @@ final class RequestAuthorization {
     return lackedSchema && !call.operation.equals("BatchExecuteStatement")
         ? OperationErrors.resourceNotFound().error()
         : null;
+  }
+
+  /**
+   * Whether an operation reads or writes items. Source: the developer guide's "Resource-based
+   * policy considerations"; the words of AWS's error are unknown.
+   */
+  private static boolean needsKey(String operation) {
+    return operation.matches(".*Items?|Query|Scan|GetRecords");
   }
 
   /** Whether a check that no policy denies needs no Allow of its own. */

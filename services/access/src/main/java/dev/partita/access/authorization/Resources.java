@@ -48,6 +48,15 @@ final class Resources {
     return catalog.find(table);
   }
 
+  /** Whether an ARN belongs to a table that is encrypted with the key that AWS manages. */
+  boolean hasAwsManagedKey(String arn) {
+    ResourceArn parsed = ResourceArn.parse(arn);
+    String name = parsed == null ? null : parsed.table();
+    TableDescriptor table = name == null ? null : catalog.find(name);
+    String key = table == null ? null : table.settings().kmsMasterKeyArn();
+    return key != null && key.endsWith(":alias/aws/dynamodb");
+  }
+
   Resource table(String name, @Nullable String index) {
     return table(name, catalog.find(name), index);
   }
