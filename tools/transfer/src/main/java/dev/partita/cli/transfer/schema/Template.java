@@ -24,6 +24,8 @@ final class Template {
   private static final Set<String> STRUCTURE =
       Set.of("Type", "Properties", "Condition", "DependsOn", "Metadata");
 
+  private static final String INDEXES = "GlobalSecondaryIndexes";
+
   /** Settings of a table that a global table has for each replica. */
   private static final Set<String> OF_REPLICA =
       Set.of(
@@ -191,6 +193,15 @@ final class Template {
     Set<String> names = new LinkedHashSet<>();
     replicas.forEach(replica -> names.addAll(replica.members().keySet()));
     names.remove("Region");
+    // The CDK lists all indexes here, also those without settings.
+    if (replicas.stream().allMatch(Template::namesItsIndexes) && names.remove(INDEXES)) {
+      replicas.stream()
+          .flatMap(replica -> replica.get(INDEXES).elements().stream())
+          .flatMap(index -> index.members().keySet().stream())
+          .filter(name -> !name.equals("IndexName"))
+          .distinct()
+          .forEach(name -> skipped.add("Replicas." + INDEXES + "." + name));
+    }
     for (String name : names) {
       JsonTree value = replicas.getFirst().get(name);
       if (!OF_REPLICA.contains(name) || table.containsKey(name)) {
@@ -201,6 +212,13 @@ final class Template {
         skipped.add("Replicas." + name + " (the replicas differ)");
       }
     }
+  }
+
+  private static boolean namesItsIndexes(JsonTree replica) {
+    JsonTree indexes = replica.get(INDEXES);
+    return !indexes.isThere()
+        || (indexes.value() instanceof List<?>
+            && indexes.elements().stream().allMatch(index -> index.get("IndexName").isThere()));
   }
 
   /** The key of a SimpleTable is the string {@code id} by default. */

@@ -152,6 +152,12 @@ class SchemaFileTest {
             "Replicas.TableClass (the replicas differ)",
             "Replicas.SSESpecification"),
         Set.copyOf(two.skipped()));
+    String indexes = "{'Region':'us-east-1','GlobalSecondaryIndexes':[{'IndexName':'byG'%s}]}";
+    assertEquals(List.of(), one(template.formatted(indexes.formatted(""))).skipped());
+    assertEquals(
+        List.of("Replicas.GlobalSecondaryIndexes.ReadOnDemandThroughputSettings"),
+        one(template.formatted(indexes.formatted(",'ReadOnDemandThroughputSettings':{}")))
+            .skipped());
   }
 
   @Test
