@@ -222,8 +222,10 @@ final class Stack {
       value = project.nameOf(resource);
     } else if (resource.isTable() && attribute.equals("Arn")) {
       value = arn("dynamodb", "table/", project.nameOf(resource));
-    } else if (resource.isFunction() && attribute.matches("Arn|Alias|Version")) {
+    } else if (resource.isFunction() && attribute.equals("Arn")) {
       value = arn("lambda", "function:", project.nameOf(resource));
+    } else if (resource.isFunction() && attribute.matches("Alias|Version")) {
+      value = publishedArn(resource, attribute.equals("Alias"));
     } else if (resource.type().matches("AWS::Lambda::(Alias|Version)")
         && attribute.matches("|AliasArn|FunctionArn")) {
       value = qualifiedArn(resource);
@@ -231,6 +233,19 @@ final class Stack {
     return value != null
         ? value
         : new Unresolved(name, /* exists= */ false, resource, Placeholders.of(resource, attribute));
+  }
+
+  /** The alias or the version that SAM publishes for a function with AutoPublishAlias. */
+  private Object publishedArn(Resource function, boolean isAlias) throws IOException {
+    JsonTree alias = function.property("AutoPublishAlias");
+    if (!alias.isThere()) {
+      alias = references.resolve(template.get("Globals").get("Function").get("AutoPublishAlias"));
+    }
+    Object name = project.nameOf(function);
+    if (name instanceof String text && alias.value() instanceof String given) {
+      name = text + ":" + (isAlias ? given : "1");
+    }
+    return arn("lambda", "function:", name);
   }
 
   private @Nullable Object qualifiedArn(Resource alias) throws IOException {

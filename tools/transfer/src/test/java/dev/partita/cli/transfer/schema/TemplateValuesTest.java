@@ -252,6 +252,14 @@ class TemplateValuesTest {
   }
 
   @Test
+  void thePublishedAliasAndVersionOfAFunctionHaveTheirQualifier() throws IOException {
+    String arn = "arn:aws:lambda:eu-west-1:111122223333:function:F";
+    String cases = "!Ref F.Alias => " + arn + ":live\n!Ref F.Version => " + arn + ":1";
+    assertValues(SAM + "      AutoPublishAlias: live\n", cases);
+    assertValues(SAM + "Globals: {Function: {AutoPublishAlias: live}}\n", cases);
+  }
+
+  @Test
   void nestedFunctionsCannotExhaustTheHeap() {
     for (String function :
         List.of("!Join [xxxxxxxxxx, !Split [x, %s]]", "{Fn::ToJsonString: [%s]}")) {
