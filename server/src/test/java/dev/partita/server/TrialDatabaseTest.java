@@ -60,22 +60,10 @@ class TrialDatabaseTest {
           "",
           AttributeKinds.NONE,
           0,
+          null,
           0,
-          List.of(
-              new ResourceUse(
-                  "",
-                  List.of("pk"),
-                  List.of("sk"),
-                  List.of("S", "S"),
-                  false,
-                  0,
-                  "ALL",
-                  List.of(),
-                  0,
-                  0,
-                  0,
-                  Map.of(),
-                  false)),
+          // Sparse indexes that hold no item, and so take no room in a copy.
+          List.of(resource("", "pk"), resource("byA", "a"), resource("byB", "b")),
           Map.of(),
           Map.of());
 
@@ -91,9 +79,26 @@ class TrialDatabaseTest {
                   Map.of(),
                   Map.of()),
               TABLE);
-  private final Remedy right = Planner.remedies(TABLE, reads, List.of()).getFirst();
+  private final Remedy right = Planner.remedies(TABLE, reads, List.of(), List.of()).getFirst();
 
   private DataDirectory directory;
+
+  private static ResourceUse resource(String index, String partitionKey) {
+    return new ResourceUse(
+        index,
+        List.of(partitionKey),
+        List.of("sk"),
+        List.of("S", "S"),
+        false,
+        0,
+        "ALL",
+        List.of(),
+        0,
+        0,
+        0,
+        Map.of(),
+        false);
+  }
 
   @BeforeEach
   void open(@TempDir Path path) {

@@ -35,7 +35,8 @@ final class AdviceText {
     out.append(style.bold("Access patterns"))
         .append(" of ")
         .append(number(report.requests(), 0))
-        .append(" requests; on-demand cost at ")
+        .append(report.requests() == 1 ? " request" : " requests")
+        .append("; on-demand cost at ")
         .append(rate(report))
         .append(" a second each\n")
         .append(table(patterns));
@@ -90,7 +91,7 @@ final class AdviceText {
 
   static String omitted(List<PatternCost> patterns) {
     int count = patterns.size() - PATTERNS_MAX;
-    return count > 0 ? "and " + count + " cheaper ones; see --json\n" : "";
+    return count > 0 ? "and " + count + " more; see --json\n" : "";
   }
 
   static List<Advice> unaccepted(AdviceReport report, Baseline baseline) {
@@ -110,7 +111,12 @@ final class AdviceText {
     int all = report.advice().size();
     int accepted = all - unaccepted(report, baseline).size();
     if (accepted > 0) {
-      return "\nThe baseline accepts " + accepted + " of " + all + " findings.\n" + time;
+      return "\nThe baseline accepts "
+          + accepted
+          + " of "
+          + all
+          + (all == 1 ? " finding.\n" : " findings.\n")
+          + time;
     }
     return all == 0 && time.isEmpty() ? "\nNo advice.\n" : time;
   }
@@ -120,6 +126,9 @@ final class AdviceText {
     List<String> lines =
         new ArrayList<>(
             List.of(Printable.line(finding.evidence()), Printable.line(finding.change())));
+    if (finding.alternative() != null) {
+      lines.add("For more reads or a larger table: " + Printable.line(finding.alternative()));
+    }
     if (finding.remedy() != null) {
       finding.remedy().preparations().forEach(step -> lines.add("First: " + Printable.line(step)));
     }
@@ -136,9 +145,7 @@ final class AdviceText {
       status.append(
           String.format(
               Locale.ROOT,
-              saving < 0
-                  ? " At this size, it costs $%,.2f more a month."
-                  : " Saves $%,.2f a month.",
+              saving < 0 ? " It would cost $%,.2f more a month." : " Saves $%,.2f a month.",
               Math.abs(saving)));
     }
     lines.add((status + " " + Printable.line(Objects.toString(finding.trial(), ""))).strip());

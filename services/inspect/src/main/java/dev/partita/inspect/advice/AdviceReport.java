@@ -44,14 +44,22 @@ public record AdviceReport(
       double monthlyDollars,
       @Nullable Long vectorSearchBytesPerRequest) {}
 
+  /**
+   * A finding.
+   *
+   * @param alternative the change that is not advised, because it would raise the bill
+   * @param breakEvenReadsPerWrite from which a change that adds to the cost of writes pays
+   */
   public record Advice(
       String rule,
       String subject,
       String evidence,
       String change,
+      @Nullable String alternative,
       String status,
       @Nullable String trial,
       @Nullable Double monthlySaving,
+      @Nullable Double breakEvenReadsPerWrite,
       @Nullable Details remedy) {
     /** The remedy's code by language or tool; empty without a remedy. */
     public Map<String, String> code() {

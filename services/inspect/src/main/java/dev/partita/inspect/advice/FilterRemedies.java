@@ -1,5 +1,6 @@
 package dev.partita.inspect.advice;
 
+import static dev.partita.inspect.advice.Findings.counted;
 import static dev.partita.inspect.advice.Findings.text;
 
 import dev.partita.inspect.remedy.Headroom;
@@ -38,8 +39,15 @@ final class FilterRemedies {
   /** Why remedies that a user might think of are not given. */
   private final Set<String> warnings = new LinkedHashSet<>();
 
+  /** Which writes of the table a change in words makes more expensive. */
+  enum Writes {
+    NONE,
+    MATCHING,
+    ALL
+  }
+
   /** {@code proof} is null if there are only words. */
-  record Choice(String change, @Nullable Proof proof) {}
+  record Choice(String change, @Nullable Proof proof, Writes writes) {}
 
   FilterRemedies(TableUse table, List<Read> reads, TableTrials trials) {
     this.table = table;
@@ -47,25 +55,50 @@ final class FilterRemedies {
     this.trials = trials;
   }
 
-  /** {@code proposed} are the new indexes of earlier findings. */
-  Choice choose(List<Target> proposed) {
+  /** The parameters are those of {@link Planner#remedies}. */
+  Choice choose(List<Target> proposed, List<List<Read>> pending) {
     List<Remedy> remedies =
-        Planner.remedies(table, reads, proposed).stream()
+        Planner.remedies(table, reads, proposed, pending).stream()
             .filter(this::hasAllItems)
             .filter(this::hasValidSortKeys)
             .sorted(Comparator.comparingInt(remedy -> preparations(remedy).size()))
             .limit(TRIALS_MAX)
             .toList();
+    Proof chosen = null;
     for (Remedy remedy : remedies) {
       Verdict verdict = trials.run(remedy);
       if (verdict instanceof Verdict.Failed(String reason)) {
         warnings.add(text("Do not use %s: in a trial, %s.", name(remedy.target()), reason));
-      } else {
-        return new Choice(
-            warned(change(remedy)), new Proof(table, remedy, verdict, preparations(remedy)));
+        continue;
+      }
+      Proof proof = new Proof(table, remedy, verdict, preparations(remedy));
+      Target target = remedy.target();
+      boolean isShared =
+          target.isMissing()
+              && (proposed.contains(target)
+                  || pending.stream().anyMatch(other -> Planner.serves(table, target, other)));
+      if (chosen == null || units(proof, isShared) < units(chosen, /* isShared= */ true)) {
+        chosen = proof;
+      }
+      // No other index can save more than this one reads, and each costs a write unit.
+      if (!isShared
+          || !(chosen.verdict() instanceof Verdict.Passed passed)
+          || passed.unitsAfter() <= Prices.READS_PER_WRITE) {
+        break;
       }
     }
-    return new Choice(warned(withoutKey()), null);
+    if (chosen == null) {
+      Choice words = withoutKey();
+      return new Choice(warned(words.change()), null, words.writes());
+    }
+    return new Choice(warned(change(chosen.remedy())), chosen, Writes.NONE);
+  }
+
+  /** The cost of a read and a write in read units. Other patterns pay for a shared index anyway. */
+  private static double units(Proof proof, boolean isShared) {
+    return proof.verdict() instanceof Verdict.Passed passed
+        ? passed.unitsAfter() + (isShared ? 0 : Prices.READS_PER_WRITE * passed.addedWriteUnits())
+        : Double.POSITIVE_INFINITY;
   }
 
   private String warned(String change) {
@@ -132,10 +165,6 @@ final class FilterRemedies {
   private AttributeKinds storedKinds() {
     Survey survey = trials.survey();
     return survey == null ? AttributeKinds.NONE : survey.kinds();
-  }
-
-  private static String counted(long count, String noun) {
-    return text("%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
   private List<String> preparations(Remedy remedy) {
@@ -233,24 +262,31 @@ final class FilterRemedies {
   }
 
   /** Advice that changes the items, which cannot be tried. */
-  private String withoutKey() {
+  private Choice withoutKey() {
     if (reads.isEmpty()) {
-      return "Select the items by a key. No index is proposed, because the requests are longer than"
-          + " 2 KiB, read several partition keys, or are older than their table.";
+      return words(
+          Writes.NONE,
+          "Select the items by a key. No index is proposed, because the requests are longer than"
+              + " 2 KiB, read several partition keys, or are older than their table.");
     }
     if (Headroom.of(table).indexes() <= 0) {
-      return text(
-          "No index is proposed, because the table has reached its limit of %d global indexes.",
-          Headroom.INDEXES_MAX);
+      return words(
+          Writes.NONE,
+          text(
+              "No index is proposed, because the table has reached its limit of %d global indexes.",
+              Headroom.INDEXES_MAX));
     }
     Read first = reads.getFirst();
     List<String> unprojected = Planner.unprojected(table, first);
     if (!unprojected.isEmpty()) {
-      return text(
-          "Correct the filter first: the index does not project %s.",
-          String.join(", ", unprojected));
+      return words(
+          Writes.NONE,
+          text(
+              "Correct the filter first: the index does not project %s.",
+              String.join(", ", unprojected)));
     }
     boolean varies = reads.stream().anyMatch(read -> !read.filter().equals(first.filter()));
+    Writes writes = varies ? Writes.NONE : Writes.MATCHING;
     String sparse =
         varies
             ? ""
@@ -258,36 +294,50 @@ final class FilterRemedies {
                 + " sparse index, and read that.";
     for (FilterTerm term : first.filter()) {
       if (term.kind() == FilterTerm.Kind.CONTAINS && !isText(term.attribute())) {
-        return text(
-            "If %s is a set or list, store one more item for each of its elements, with the element"
-                + " as partition key%s, and query those.",
-            term.attribute(),
-            first.order().isEmpty()
-                ? ""
-                : " and " + String.join(", ", first.order()) + " in the sort key");
+        return words(
+            Writes.ALL,
+            text(
+                "If %s is a set or list, store one more item for each of its elements,"
+                    + " with the element"
+                    + " as partition key%s, and query those.",
+                term.attribute(),
+                first.order().isEmpty()
+                    ? ""
+                    : " and " + String.join(", ", first.order()) + " in the sort key"));
       }
     }
     for (FilterTerm term : reads.stream().flatMap(read -> read.filter().stream()).toList()) {
       if (term.kind() == FilterTerm.Kind.EQUAL) {
-        return text(
-            "No index on %s was found that returns the same items. A key has one type, is"
-                + " never empty"
-                + " and cannot also be in the filter.%s",
-            term.attribute(), sparse);
+        return words(
+            writes,
+            text(
+                "No index on %s was found that returns the same items. A key has one type, is"
+                    + " never empty"
+                    + " and cannot also be in the filter.%s",
+                term.attribute(), sparse));
       }
       if (term.isRange() && first.needsOrder()) {
-        return text(
-            "An index sorted by %s would lose the order by %s.%s",
-            term.attribute(), String.join(", ", first.order()), sparse);
+        return words(
+            writes,
+            text(
+                "An index sorted by %s would lose the order by %s.%s",
+                term.attribute(), String.join(", ", first.order()), sparse));
       }
       if (term.isRange() && first.isScan()) {
-        return text(
-            "A range needs a partition key. Give the items an attribute with a few values, add a"
-                + " global index on it with the sort key %s, and query each value.",
-            term.attribute());
+        return words(
+            Writes.ALL,
+            text(
+                "A range needs a partition key. Give the items an attribute with a few values,"
+                    + " add a"
+                    + " global index on it with the sort key %s, and query each value.",
+                term.attribute()));
       }
     }
-    return "No key can select by this filter." + sparse;
+    return words(writes, "No key can select by this filter." + sparse);
+  }
+
+  private static Choice words(Writes writes, String change) {
+    return new Choice(change, null, writes);
   }
 
   /** Whether contains() looks for a part of a string. */

@@ -17,10 +17,13 @@ final class Finding {
   /** Whether its trial was not run for lack of time. */
   boolean isOutOfTime;
 
+  @Nullable Double breakEven;
+
   private final Rule rule;
   private final String evidence;
   private final double rate;
   private String change;
+  private @Nullable String alternative;
   private @Nullable Double saving;
 
   Finding(Rule rule, String subject, String evidence, String change, double rate) {
@@ -35,8 +38,24 @@ final class Finding {
     change += " " + sentence;
   }
 
+  /** The finding stays, because its cost grows with the table, but its change is not advised. */
+  void adviseAgainst(String reason) {
+    alternative = change;
+    change = "Leave it as it is. " + reason;
+  }
+
   Advice describe() {
-    return new Advice(rule.label(), subject, evidence, change, status, trial, saving, remedy);
+    return new Advice(
+        rule.label(),
+        subject,
+        evidence,
+        change,
+        alternative,
+        status,
+        trial,
+        saving,
+        breakEven,
+        remedy);
   }
 
   /** Ranks it by the monthly dollars that it might save at one request a second. */
@@ -47,6 +66,7 @@ final class Finding {
   /** Sets the monthly saving: dollars at one request a second, and dollars at any rate. */
   void saves(double perRequest, double fixed) {
     weight = perRequest * rate + fixed;
-    saving = Findings.rounded(weight);
+    // A loss keeps its sign.
+    saving = weight < 0 ? Math.min(-0.01, Findings.rounded(weight)) : Findings.rounded(weight);
   }
 }

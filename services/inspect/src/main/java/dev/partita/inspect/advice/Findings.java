@@ -41,6 +41,10 @@ final class Findings {
     outOfTime.add(undecided.getLast());
   }
 
+  static String counted(long count, String noun) {
+    return text("%,d %s%s", count, noun, count == 1 ? "" : "s");
+  }
+
   static double rounded(double value) {
     return (double) Math.round(value * 100) / 100;
   }

@@ -1,5 +1,6 @@
 package dev.partita.inspect.advice;
 
+import static dev.partita.inspect.advice.Findings.counted;
 import static dev.partita.inspect.advice.Findings.text;
 
 import dev.partita.inspect.traffic.AccessPattern;
@@ -58,7 +59,9 @@ record PatternRules(AccessPattern pattern, Findings findings) {
           .advise(
               Rule.SINGLE_TRANSACTION,
               subject(),
-              text("%,d transactions had one action, for %,.1f units each.", count, units / count),
+              text(
+                  "%s had one action, for %,.1f units each.",
+                  counted(count, "transaction"), units / count),
               "Send the action alone: it is atomic too, and pays half on the table. Keep the"
                   + " transaction only if you need its idempotency token.")
           .concerns(Prices.of(pattern) / 2);
@@ -71,7 +74,7 @@ record PatternRules(AccessPattern pattern, Findings findings) {
       findings.advise(
           Rule.IGNORED_PAGE,
           subject(),
-          text("%,d responses were incomplete, and no request asked for the next page.", cut),
+          text("%s ended early, and no request asked for the next page.", counted(cut, "response")),
           pattern.count(Count.LIMITED_PAGES) == cut
               ? "Limit counts the items before the filter, so a page can lack matching items."
                   + " Continue from LastEvaluatedKey or NextToken until you have enough, or"
@@ -130,7 +133,9 @@ record PatternRules(AccessPattern pattern, Findings findings) {
     findings.advise(
         Rule.UNPROCESSED,
         subject(),
-        text("Batches left %,d items unprocessed, of which %,d were sent again.", left, resent),
+        text(
+            "Batches left %s unprocessed, of which %,d %s sent again.",
+            counted(left, "item"), resent, resent == 1 ? "was" : "were"),
         "Send UnprocessedItems and UnprocessedKeys again, with backoff:"
             + " the SDKs' low-level clients do not.");
   }

@@ -11,6 +11,10 @@ final class Prices {
   /** What auto scaling aims for by default. */
   static final double UTILIZATION = 0.7;
 
+  /** The read units that cost as much as a write unit. */
+  static final double READS_PER_WRITE =
+      ListPrices.MILLION_WRITE_UNITS / ListPrices.MILLION_READ_UNITS;
+
   private static final double READ_REQUEST = ListPrices.MILLION_READ_UNITS / 1e6;
   private static final double WRITE_REQUEST = ListPrices.MILLION_WRITE_UNITS / 1e6;
   private static final double READ_UNIT_MONTH = ListPrices.READ_UNIT_HOUR * 730;

@@ -14,29 +14,27 @@ import dev.partita.inspect.trial.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Adds a remedy and the verdict of its trial to a finding. */
 record Proof(TableUse table, Remedy remedy, Verdict verdict, List<String> preparations) {
-  /** {@code dollars} is what the reads cost a month, at one request a second of each pattern. */
-  void addTo(Finding finding, double dollars, Proposals proposals) {
+  /** Null unless the trial has passed. */
+  Verdict.@Nullable Passed passed() {
+    return verdict instanceof Verdict.Passed passed ? passed : null;
+  }
+
+  void addTo(Finding finding, Proposals proposals) {
     boolean isNew = remedy.target().kind() == Target.Kind.NEW;
+    List<String> sharers = proposals.readers(remedy.target().index(), _ -> true);
     proposals.add(remedy, finding);
     Map<String, Object> details = new LinkedHashMap<>();
     if (verdict instanceof Verdict.Passed passed) {
       String status = passed.isSampled() ? "sampled" : "proven";
       finding.status = preparations.isEmpty() ? status : "needs-preparation";
       finding.trial = summary(passed);
-      double reads = dollars * (1 - passed.unitsAfter() / passed.unitsBefore());
-      Finding payer = isNew ? proposals.charge(remedy.target(), finding) : null;
-      if (payer == null) {
-        finding.saves(
-            reads - Prices.onDemand(0, passed.addedWriteUnits()),
-            -Prices.storage(passed.addedBytes()));
-      } else {
-        finding.saves(reads, 0);
-        finding.trial +=
-            " It shares the index with " + payer.subject + ", whose saving includes that cost.";
-        details.put("SharedWith", payer.subject);
+      if (isNew && !sharers.isEmpty()) {
+        finding.trial += " It shares the index and its cost with " + sharers.getFirst() + ".";
+        details.put("SharedWith", sharers.getFirst());
       }
       details.put("Sampled", passed.isSampled());
       details.put("UnitsBefore", Findings.rounded(passed.unitsBefore()));

@@ -7,18 +7,24 @@ import dev.partita.inspect.remedy.Remedy;
 import dev.partita.inspect.remedy.Target;
 import dev.partita.inspect.traffic.ResourceUse;
 import dev.partita.inspect.traffic.TableUse;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The remedies of the findings of one table. They may share an index, or exclude each other. */
 final class Proposals {
   private final Map<Finding, Remedy> remedies = new LinkedHashMap<>();
-  private final Map<Target, Finding> payers = new HashMap<>();
+  private final Map<Target, Payoff> newIndexes = new HashMap<>();
+  private final List<Payoff> payoffs = new ArrayList<>();
+  private final TableUse table;
+
+  Proposals(TableUse table) {
+    this.table = table;
+  }
 
   private Stream<Target> targets() {
     return remedies.values().stream().map(Remedy::target).distinct();
@@ -42,13 +48,32 @@ final class Proposals {
         .toList();
   }
 
-  /** The finding whose saving already includes the cost of the index; if none, this one's does. */
-  @Nullable Finding charge(Target index, Finding finding) {
-    return payers.putIfAbsent(index, finding);
+  /** The account of a remedy, which all readers of a new index share. */
+  Payoff payoff(Target target) {
+    if (!target.isMissing()) {
+      return payoff(/* share= */ 0);
+    }
+    return newIndexes.computeIfAbsent(target, _ -> added(new Payoff(table, target, 1)));
+  }
+
+  /** The account of a change in words, which writes a row for a share of the items. */
+  Payoff payoff(double share) {
+    return added(new Payoff(table, null, share));
+  }
+
+  private Payoff added(Payoff payoff) {
+    payoffs.add(payoff);
+    return payoff;
+  }
+
+  /** Completes the findings, after all remedies are known. */
+  void conclude(double rate) {
+    payoffs.forEach(payoff -> payoff.decide(rate));
+    warnOfLimits();
   }
 
   /** Each index fits the table, but the user must choose if they do not fit together. */
-  void warnOfLimits(TableUse table) {
+  private void warnOfLimits() {
     Headroom room = Headroom.of(table);
     List<Target> indexes = targets().filter(Target::isMissing).toList();
     for (Target index : indexes) {

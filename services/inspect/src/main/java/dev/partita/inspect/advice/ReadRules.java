@@ -1,5 +1,6 @@
 package dev.partita.inspect.advice;
 
+import static dev.partita.inspect.advice.Findings.counted;
 import static dev.partita.inspect.advice.Findings.text;
 
 import dev.partita.inspect.remedy.Read;
@@ -10,6 +11,7 @@ import dev.partita.inspect.traffic.TableUse;
 import dev.partita.inspect.trial.TableTrials;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The rules that judge what a pattern of queries or scans reads. At most one of them advises. */
 record ReadRules(
@@ -23,30 +25,57 @@ record ReadRules(
   private static final int FULL_SCANS_MIN = 20;
   private static final Pattern EXPIRY_NAME = Pattern.compile("(?i).*expir.*|_?ttl|exp");
 
-  void apply() {
+  /** {@code pending} are the reads of each later pattern that {@link #needsRemedy}. */
+  void apply(List<List<Read>> pending) {
     ReadPlan plan = pattern.plan();
     if (plan == null || pattern.count(Count.EXECUTED) == 0) {
       return;
     }
-    long scans = Math.max(1, pattern.count(Count.EXECUTED) - pattern.count(Count.NEXT_PAGES));
-    boolean isSmall = pattern.count(Count.ITEMS_READ) / scans < ITEMS_MIN;
+    Rule rule = remedyRule(plan);
     if (findsExpired(plan)) {
       timeToLive(plan.ranges().getFirst());
-    } else if (plan.isScan() && !plan.equal().isEmpty()) {
-      // A scan that returns most of a large table is not worth an index.
-      if (isSmall || discardsMost()) {
-        remedy(Rule.SCAN, " The cost grows with the table.");
-      } else {
-        fullScan();
-      }
-    } else if (!plan.filtered().isEmpty()
-        && findings.suffices(
-            Rule.FILTER, subject(), pattern.count(Count.ITEMS_READ), ITEMS_MIN, "items read")
-        && discardsMost()) {
-      remedy(Rule.FILTER, " Discarded items are charged too.");
+    } else if (isCleanUp(pattern, table)) {
+      findings.cannotJudge(
+          Rule.SCAN, subject(), "a clean-up: the items that it found were deleted");
+    } else if (rule != null) {
+      remedy(rule, pending);
     } else {
+      if (!plan.filtered().isEmpty() && !isKeyScan(plan)) {
+        findings.suffices(
+            Rule.FILTER, subject(), pattern.count(Count.ITEMS_READ), ITEMS_MIN, "items read");
+      }
       fullScan();
     }
+  }
+
+  /** Whether {@link #apply} will look for a key that replaces its filter. */
+  boolean needsRemedy() {
+    ReadPlan plan = pattern.plan();
+    return plan != null
+        && pattern.count(Count.EXECUTED) > 0
+        && !findsExpired(plan)
+        && !isCleanUp(pattern, table)
+        && remedyRule(plan) != null;
+  }
+
+  /** Whether it is the scan with which tests empty their table. */
+  static boolean isCleanUp(AccessPattern pattern, TableUse table) {
+    return table.isOfSuite()
+        && 2 * pattern.count(Count.CLEANED_ITEMS) > pattern.count(Count.ITEMS_RETURNED);
+  }
+
+  private static boolean isKeyScan(ReadPlan plan) {
+    return plan.isScan() && !plan.equal().isEmpty();
+  }
+
+  private @Nullable Rule remedyRule(ReadPlan plan) {
+    long read = pattern.count(Count.ITEMS_READ);
+    if (isKeyScan(plan)) {
+      long scans = Math.max(1, pattern.count(Count.EXECUTED) - pattern.count(Count.NEXT_PAGES));
+      // A scan that returns most of a large table is not worth an index.
+      return read / scans < ITEMS_MIN || discardsMost() ? Rule.SCAN : null;
+    }
+    return !plan.filtered().isEmpty() && read >= ITEMS_MIN && discardsMost() ? Rule.FILTER : null;
   }
 
   private String subject() {
@@ -59,21 +88,28 @@ record ReadRules(
 
   private String reading() {
     return text(
-        "Read %,d items to return %,d, for %,.1f read units a request.",
-        pattern.count(Count.ITEMS_READ),
+        "Read %s to return %,d, for %,.1f read units a request.",
+        counted(pattern.count(Count.ITEMS_READ), "item"),
         pattern.count(Count.ITEMS_RETURNED),
         pattern.units(Count.READ_HALF_UNITS) / pattern.count(Count.EXECUTED));
   }
 
-  private void remedy(Rule rule, String consequence) {
+  private void remedy(Rule rule, List<List<Read>> pending) {
     FilterRemedies.Choice choice =
-        new FilterRemedies(table, reads, trials).choose(proposals.indexes());
+        new FilterRemedies(table, reads, trials).choose(proposals.indexes(), pending);
+    String consequence =
+        rule == Rule.SCAN ? " The cost grows with the table." : " Discarded items are charged too.";
     Finding finding = findings.advise(rule, subject(), reading() + consequence, choice.change());
-    double kept =
-        (double) pattern.count(Count.ITEMS_RETURNED) / Math.max(1, pattern.count(Count.ITEMS_READ));
+    double kept = pattern.returnedShare();
     finding.concerns(Prices.of(pattern) * (1 - kept));
-    if (choice.proof() != null) {
-      choice.proof().addTo(finding, Prices.of(pattern), proposals);
+    Proof proof = choice.proof();
+    if (proof != null) {
+      proof.addTo(finding, proposals);
+      proposals.payoff(proof.remedy().target()).add(finding, pattern, proof.passed());
+    } else if (choice.writes() != FilterRemedies.Writes.NONE) {
+      proposals
+          .payoff(choice.writes() == FilterRemedies.Writes.ALL ? 1 : kept)
+          .add(finding, pattern, null);
     }
   }
 

@@ -21,6 +21,9 @@ import java.util.TreeMap;
 
 /** The access patterns of some traffic, and the advice for it. */
 public final class Report {
+  /** How many later patterns a new index is designed for. */
+  private static final int SHARERS_MAX = 20;
+
   private Report() {}
 
   /**
@@ -55,7 +58,7 @@ public final class Report {
     byTable.forEach((name, ofTable) -> {
       TableUse table = tables.get(name);
       if (table != null) {
-        judge(table, ofTable, parser, trials, findings);
+        judge(table, ofTable, parser, trials, findings).conclude(rate);
       }
     });
     patterns.forEach(pattern -> new PatternRules(pattern, findings).apply());
@@ -75,7 +78,7 @@ public final class Report {
         hasOtherAccounts);
   }
 
-  private static void judge(
+  private static Proposals judge(
       TableUse table,
       List<AccessPattern> patterns,
       ReadParser parser,
@@ -84,18 +87,26 @@ public final class Report {
     Map<Shape, List<Read>> samples = new LinkedHashMap<>();
     patterns.forEach(pattern -> samples.put(pattern.shape(), parser.reads(pattern, table)));
     List<Read> all = samples.values().stream().flatMap(List::stream).toList();
-    Proposals proposals = new Proposals();
+    Proposals proposals = new Proposals(table);
     try (TableTrials copies = new TableTrials(trials, table, all)) {
+      Map<Shape, List<Read>> pending = new LinkedHashMap<>(samples);
       for (AccessPattern pattern : patterns) {
+        if (!new ReadRules(pattern, table, List.of(), copies, proposals, findings).needsRemedy()) {
+          pending.remove(pattern.shape());
+        }
+      }
+      for (AccessPattern pattern : patterns) {
+        pending.remove(pattern.shape());
         List<Read> reads = samples.getOrDefault(pattern.shape(), List.of());
         try (TableTrials own = new TableTrials(trials, table, reads)) {
           TableTrials chosen = own.exists() && !copies.covers(reads) ? own : copies;
-          new ReadRules(pattern, table, reads, chosen, proposals, findings).apply();
+          new ReadRules(pattern, table, reads, chosen, proposals, findings)
+              .apply(pending.values().stream().limit(SHARERS_MAX).toList());
         }
       }
       new TableRules(table, patterns, samples, copies, proposals, findings).apply();
     }
-    proposals.warnOfLimits(table);
+    return proposals;
   }
 
   private static double spent(AccessPattern pattern) {

@@ -73,11 +73,17 @@ record TableRules(
   private void unusedIndex(ResourceUse index) {
     long reads =
         sum(
-            patterns.stream().filter(pattern -> pattern.count(Count.READ_HALF_UNITS) > 0).toList(),
+            patterns.stream()
+                .filter(pattern ->
+                    pattern.count(Count.READ_HALF_UNITS) > 0
+                        && !ReadRules.isCleanUp(pattern, table))
+                .toList(),
             Count.EXECUTED);
+    long writes =
+        table.isOfSuite() ? Math.min(index.writes(), table.laterWrites()) : index.writes();
+    String what = "writes to the index" + (table.isOfSuite() ? " besides set-up and clean-up" : "");
     if (findings.suffices(Rule.UNUSED_INDEX, name(index), reads, READS_MIN, "reads of the table")
-        && findings.suffices(
-            Rule.UNUSED_INDEX, name(index), index.writes(), WRITES_MIN, "writes to the index")) {
+        && findings.suffices(Rule.UNUSED_INDEX, name(index), writes, WRITES_MIN, what)) {
       Finding finding =
           findings.advise(
               Rule.UNUSED_INDEX,
@@ -85,16 +91,23 @@ record TableRules(
               text(
                   "None of %,d reads used it, while writes paid %,.0f units for it.",
                   reads, index.writeHalfUnits() / 2.0),
-              index.isLocal()
-                  ? "Unless a program that did not run here reads it, leave it out of a new"
-                      + " table and"
-                      + " copy the items: a local index cannot be deleted."
-                  : "Delete the index, unless a program that did not run here reads it.");
+              removal(index));
       finding.concerns(Prices.onDemand(0, index.writeHalfUnits() / 2.0 / index.writes()));
       for (String reader : proposals.readers(index.index(), _ -> true)) {
         finding.addToChange("Keep it if you apply the remedy for " + reader + ".");
       }
     }
+  }
+
+  private String removal(ResourceUse index) {
+    String condition =
+        table.isOfSuite()
+            ? "Add a test for the queries that use it. If there are none, "
+            : "Unless a program that did not run here reads it, ";
+    return condition
+        + (index.isLocal()
+            ? "leave it out of a new table and copy the items: a local index cannot be deleted."
+            : "delete the index.");
   }
 
   /** Advises only if the rows are so much larger than needed that they cost more units. */
@@ -155,7 +168,14 @@ record TableRules(
       double dollars = reads.stream().mapToDouble(Prices::of).sum();
       finding.concerns(dollars * (1 - least / Math.max(least, paid)));
       if (proof != null) {
-        proof.addTo(finding, dollars, proposals);
+        proof.addTo(finding, proposals);
+        Verdict.Passed passed = proof.passed();
+        if (passed != null) {
+          finding.saves(
+              dollars * (1 - passed.unitsAfter() / passed.unitsBefore())
+                  - Prices.onDemand(0, passed.addedWriteUnits()),
+              -Prices.storage(passed.addedBytes()));
+        }
       } else {
         conflicts(target).forEach(finding::addToChange);
       }
@@ -243,12 +263,13 @@ record TableRules(
                   ? "If production favours one value too, append one of N suffixes to it"
                   : "Choose a partition key with more values, or append one of N suffixes to "
                       + key)
-              + " and read all N. Cache items that are only read often.");
+              + " and read all N, which costs more and is only needed near those limits. Cache"
+              + " items that are only read often.");
     }
   }
 
   private void capacityMode() {
-    if (table.hasVectorIndex() || table.repetitions() > 0) {
+    if (table.hasVectorIndex() || table.isOfSuite()) {
       return; // Vector indexes need on-demand capacity, and a test suite has no steady load.
     }
     LongSummaryStatistics minutes =

@@ -64,7 +64,7 @@ final class RequestText {
           joined(gets.transactItems(), get -> "Get " + get.tableName());
       case ExecuteStatementRequest one ->
           (statement(one.statement(), one.parameters(), withValues)
-              + (one.limit() == null ? "" : " LIMIT")
+              + (one.limit() == null ? "" : " " + limit(one.limit(), withValues))
               + (Boolean.TRUE.equals(one.consistentRead()) ? " CONSISTENT" : ""));
       case BatchExecuteStatementRequest batch ->
           joined(
@@ -122,7 +122,7 @@ final class RequestText {
         .option(attributes(query.attributesToGet()), query.attributesToGet() != null)
         .option("COUNT", query.select() == Select.COUNT)
         .option("DESC", Boolean.FALSE.equals(query.scanIndexForward()))
-        .option("LIMIT", query.limit() != null)
+        .option(limit(query.limit(), withValues), query.limit() != null)
         .option("CONSISTENT", Boolean.TRUE.equals(query.consistentRead()))
         .toString();
   }
@@ -134,9 +134,14 @@ final class RequestText {
         .expression("RETURN", scan.projectionExpression())
         .option(attributes(scan.attributesToGet()), scan.attributesToGet() != null)
         .option("COUNT", scan.select() == Select.COUNT)
-        .option("LIMIT", scan.limit() != null)
+        .option(limit(scan.limit(), withValues), scan.limit() != null)
         .option("CONSISTENT", Boolean.TRUE.equals(scan.consistentRead()))
         .toString();
+  }
+
+  /** Baselines name patterns by their text, in which the limit has no question mark. */
+  private static String limit(@Nullable Integer limit, boolean withValues) {
+    return withValues ? "LIMIT " + limit : "LIMIT";
   }
 
   private static String attributes(@Nullable List<String> names) {

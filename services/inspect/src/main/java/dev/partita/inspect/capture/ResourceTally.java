@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The writes of a table or an index, and its most frequent partition keys, which are found with the
@@ -99,10 +101,10 @@ final class ResourceTally {
   }
 
   /** Counts the partition key of an item, if it has one. */
-  void accessed(Item item) {
+  void accessed(Function<String, @Nullable AttributeValue> item) {
     String text = "";
     for (KeyAttribute attribute : key.partitionKeys()) {
-      AttributeValue value = item.get(attribute.name());
+      AttributeValue value = item.apply(attribute.name());
       if (value == null) {
         return;
       }

@@ -9,6 +9,8 @@ import dev.partita.engine.metadata.VectorIndex;
 import dev.partita.inspect.traffic.AttributeKinds;
 import dev.partita.inspect.traffic.TableUse;
 import dev.partita.inspect.traffic.ValueKind;
+import dev.partita.inspect.traffic.WriteMix;
+import dev.partita.model.AttributeValue;
 import dev.partita.model.api.Capacity;
 import dev.partita.model.api.ConsumedCapacity;
 import dev.partita.model.api.ProjectionType;
@@ -31,15 +33,19 @@ final class TableTally {
   private static final ProjectedAttributes ALL =
       new ProjectedAttributes(ProjectionType.ALL, List.of());
 
+  final Phases phases = new Phases();
+
   private final String name;
   private final long[] minutes = new long[MINUTES];
   private final long[] reads = new long[MINUTES];
   private final long[] writes = new long[MINUTES];
   private final AttributeKinds.Tally written;
+  private final AttributeKinds.Tally updated;
   private String timeToLive = "";
   private List<String> vectorIndexes = List.of();
   private long vectorAttributes;
   private long deletes;
+  private long updates;
   private ResourceTally own;
   private Map<String, ResourceTally> indexes = Map.of();
   private List<ResourceTally> globals = List.of();
@@ -50,6 +56,7 @@ final class TableTally {
 
   TableTally(TableDescriptor table, IntPredicate memory) {
     this.written = new AttributeKinds.Tally(memory);
+    this.updated = new AttributeKinds.Tally(memory);
     this.name = table.name();
     this.own = new ResourceTally("", table.keySchema(), ALL);
   }
@@ -107,18 +114,28 @@ final class TableTally {
   void accessed(Access access) {
     // A local index shares the partitions of its table.
     ResourceTally index = indexes.get(access.index());
-    (index != null && globals.contains(index) ? index : own).accessed(access.item());
+    (index != null && globals.contains(index) ? index : own).accessed(access.item()::get);
     if (access.isPut()) {
-      globals.forEach(global -> global.accessed(access.item()));
+      globals.forEach(global -> global.accessed(access.item()::get));
       indexes.values().forEach(each -> each.put(access.item()));
       written.add(access.item());
     }
     deletes += access.isDelete() ? 1 : 0;
+    phases.wrote(access);
     Update update = access.update();
     if (update != null) {
-      update
-          .topLevelAttributes()
-          .forEach(attribute -> written.add(attribute, kind(update, attribute)));
+      updates++;
+      Map<String, AttributeValue> literals = new HashMap<>();
+      for (String attribute : update.topLevelAttributes()) {
+        ValueKind kind = kind(update, attribute);
+        written.add(attribute, kind);
+        updated.add(attribute, kind);
+        Update.Foreseen value = Assignment.of(update, attribute).value();
+        if (value != null && value.literal() != null) {
+          literals.put(attribute, value.literal());
+        }
+      }
+      globals.forEach(global -> global.accessed(literals::get));
     }
   }
 
@@ -201,6 +218,7 @@ final class TableTally {
         timeToLive,
         written.snapshot(),
         deletes,
+        new WriteMix(phases.puts, phases.refills, updates, updated.snapshot()),
         /* repetitions= */ 0,
         Stream.concat(Stream.of(own), indexes.values().stream())
             .map(ResourceTally::snapshot)

@@ -103,6 +103,10 @@ final class Tallies {
       TableTally table = table(capacity.tableName());
       if (table != null) {
         table.consumed(capacity, asked, minute);
+        if (!asked.isWrite) {
+          boolean isScan = asked.plan != null && asked.plan.isScan();
+          table.phases.read(pattern, isScan, result.itemsRead(), result.itemsReturned());
+        }
       }
     }
     pattern.add(Count.EXECUTED, 1);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Proposes remedies for the filter of one access pattern. */
 public final class Planner {
@@ -42,36 +44,60 @@ public final class Planner {
   }
 
   /**
-   * The remedies that can express all these reads: existing keys first, then new indexes.
+   * The remedies that can express all these reads: existing keys first, then the indexes of other
+   * findings, then new indexes by the number of patterns that they serve.
    *
-   * @param proposed the new indexes of other findings, which are shared where possible
+   * @param proposed the new indexes of earlier findings
+   * @param pending the reads of each pattern that gets its remedy later
    */
-  public static List<Remedy> remedies(TableUse table, List<Read> reads, List<Target> proposed) {
-    if (reads.isEmpty() || !unprojected(table, reads.getFirst()).isEmpty()) {
+  public static List<Remedy> remedies(
+      TableUse table, List<Read> reads, List<Target> proposed, List<List<Read>> pending) {
+    if (!isRewritable(table, reads)) {
       return List.of();
     }
     List<Target> targets = new ArrayList<>(table.resources().stream().map(Target::of).toList());
     if (Headroom.of(table).indexes() > 0) {
+      proposed.stream().filter(index -> serves(table, index, reads)).forEach(targets::add);
+      List<List<Read>> needy = pending.stream().filter(each -> needsIndex(table, each)).toList();
       Planner planner = new Planner(table, reads, proposed);
-      planner
-          .keys()
-          .distinct()
-          .filter(planner::isAllowed)
-          .map(planner::index)
+      Map<KeySchema, List<List<Read>>> served = new LinkedHashMap<>();
+      for (KeySchema key : planner.keys().filter(planner::isAllowed).toList()) {
+        Target widest = new Target("", key, table.own().projected(), Target.Kind.NEW);
+        served.put(key, needy.stream().filter(each -> serves(table, widest, each)).toList());
+      }
+      served.entrySet().stream()
+          .sorted(Comparator.comparingInt(each -> -each.getValue().size()))
+          .map(each -> planner.index(each.getKey(), each.getValue()))
           .forEach(targets::add);
     }
-    List<Remedy> remedies = new ArrayList<>();
-    for (Target target : targets) {
-      List<Rewrite> rewrites =
-          reads.stream()
-              .map(read -> new Rewriter(read, target, table.own().key()).rewrite())
-              .filter(Objects::nonNull)
-              .toList();
-      if (rewrites.size() == reads.size()) {
-        remedies.add(new Remedy(target, rewrites));
-      }
-    }
-    return remedies;
+    return targets.stream()
+        .distinct()
+        .map(target -> remedy(table, target, reads))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private static boolean isRewritable(TableUse table, List<Read> reads) {
+    return !reads.isEmpty() && unprojected(table, reads.getFirst()).isEmpty();
+  }
+
+  private static boolean needsIndex(TableUse table, List<Read> reads) {
+    return table.resources().stream().noneMatch(each -> serves(table, Target.of(each), reads));
+  }
+
+  /** Whether an index has all items of these reads, whatever is stored, and can select them. */
+  public static boolean serves(TableUse table, Target index, List<Read> reads) {
+    Remedy remedy = isRewritable(table, reads) ? remedy(table, index, reads) : null;
+    return remedy != null && unprovenKeys(table, remedy).isEmpty();
+  }
+
+  private static @Nullable Remedy remedy(TableUse table, Target target, List<Read> reads) {
+    List<Rewrite> rewrites =
+        reads.stream()
+            .map(read -> new Rewriter(read, target, table.own().key()).rewrite())
+            .filter(Objects::nonNull)
+            .toList();
+    return rewrites.size() == reads.size() ? new Remedy(target, rewrites) : null;
   }
 
   /** The filter's attributes that its index lacks. Another index would not find them absent. */
@@ -169,11 +195,14 @@ public final class Planner {
                     && types.getOrDefault(each.name(), each.type()) == each.type());
   }
 
-  private Target index(KeySchema key) {
-    Set<String> needed = new TreeSet<>(first.source().partitionKey());
-    needed.addAll(first.source().sortKey());
+  /** Its projection also has what the reads of {@code others} need. */
+  private Target index(KeySchema key, List<List<Read>> others) {
+    Set<String> needed = new TreeSet<>();
     boolean needsAll = false;
-    for (Read read : reads) {
+    for (Read read :
+        Stream.concat(reads.stream(), others.stream().flatMap(List::stream)).toList()) {
+      needed.addAll(read.source().partitionKey());
+      needed.addAll(read.source().sortKey());
       Projection projection = read.projection();
       needsAll |= projection != null && projection.isAll();
       needed.addAll(projection == null ? Set.of() : projection.topLevelAttributes());

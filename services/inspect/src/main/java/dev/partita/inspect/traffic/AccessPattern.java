@@ -42,6 +42,11 @@ public record AccessPattern(
     return count(halves) / 2.0;
   }
 
+  /** The items that it returned, as a share of those that it read. */
+  public double returnedShare() {
+    return (double) count(Count.ITEMS_RETURNED) / Math.max(1, count(Count.ITEMS_READ));
+  }
+
   /** The latency that a share of the requests did not exceed, within about 3 %. */
   public double percentileMillis(double share) {
     long left = (long) Math.ceil(share * count(Count.REQUESTS));

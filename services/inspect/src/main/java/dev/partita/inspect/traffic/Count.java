@@ -29,6 +29,8 @@ public enum Count {
   LIMITED_PAGES,
   /** Scans that reached the end; of a parallel scan, only the first segment counts. */
   FINISHED_SCANS,
+  /** Items that scans returned, if exactly as many were deleted next. */
+  CLEANED_ITEMS,
   /** Scans that only select items in which a number is below the current time. */
   EXPIRY_SCANS,
   /** Those of them that give the time in milliseconds. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeToLive the attribute; empty if it is off
  * @param written the attributes of puts and updates
  * @param deletes items
+ * @param mix null from a node of an older version
  * @param repetitions in a test suite, the tables that were merged into it; otherwise 0
  * @param resources the table itself, then its indexes
  * @param minuteReads half units by the minute since 1970, for the last hour with traffic
@@ -29,11 +30,32 @@ public record TableUse(
     String timeToLive,
     AttributeKinds written,
     long deletes,
+    @Nullable WriteMix mix,
     long repetitions,
     List<ResourceUse> resources,
     Map<String, Long> minuteReads,
     Map<String, Long> minuteWrites)
     implements JsonRecord {
+
+  /** Its puts and updates after the set-up. */
+  public WriteMix writeMix() {
+    return mix == null ? WriteMix.NONE : mix;
+  }
+
+  /** Whether this is its use by a test suite, which says nothing about its load. */
+  public boolean isOfSuite() {
+    return repetitions > 0;
+  }
+
+  /**
+   * The items that were written after the set-up. A suite's deletes count as its clean-up, and the
+   * puts after them as its next set-up.
+   */
+  public long laterWrites() {
+    return writeMix().puts()
+        + writeMix().updates()
+        + (isOfSuite() ? 0 : deletes + writeMix().refills());
+  }
 
   /** The table without its indexes. */
   public ResourceUse own() {
@@ -64,6 +86,7 @@ public record TableUse(
         timeToLive,
         written,
         deletes,
+        mix,
         /* repetitions= */ 1,
         resources,
         Map.of(),
@@ -73,8 +96,10 @@ public record TableUse(
   /** An upper bound of its memory. */
   public long bytes() {
     long bytes = 200L * minuteReads.size() + 300L * vectorIndexes.size();
-    for (String attribute : written.counts().keySet()) {
-      bytes += AttributeKinds.ATTRIBUTE_BYTES + 2L * attribute.length();
+    for (AttributeKinds kinds : List.of(written, writeMix().updated())) {
+      for (String attribute : kinds.counts().keySet()) {
+        bytes += AttributeKinds.ATTRIBUTE_BYTES + 2L * attribute.length();
+      }
     }
     return bytes + resources.stream().mapToLong(each -> 1_000 + 300L * each.keys().size()).sum();
   }
@@ -90,6 +115,7 @@ public record TableUse(
         timeToLive.isEmpty() ? other.timeToLive : timeToLive,
         written.plus(other.written),
         deletes + other.deletes,
+        writeMix().plus(other.writeMix()),
         repetitions + other.repetitions,
         Traffic.merge(resources, other.resources, ResourceUse::index, ResourceUse::plus),
         Traffic.sum(minuteReads, other.minuteReads),

@@ -2,6 +2,7 @@ package dev.partita.inspect.trial;
 
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.inspect.remedy.Read;
+import dev.partita.inspect.remedy.Target;
 import dev.partita.inspect.traffic.AttributeKinds;
 import dev.partita.inspect.traffic.ResourceUse;
 import dev.partita.inspect.traffic.TableUse;
@@ -29,6 +30,7 @@ public final class Survey {
   private static final int TIME_SHARE = 3;
 
   private final TableUse table;
+  private final List<Target> resources;
   private final long bytesMax;
   private final Map<String, Set<AttributeValue>> wantedValues = new HashMap<>();
   private final AttributeKinds.Tally tally = new AttributeKinds.Tally(_ -> true);
@@ -50,6 +52,7 @@ public final class Survey {
 
   Survey(TableUse table, List<Read> reads, long bytesMax) {
     this.table = table;
+    this.resources = table.resources().stream().map(Target::of).toList();
     this.bytesMax = bytesMax;
     table.resources().forEach(resource -> keys.put(resource.index(), resource.key()));
     for (Read read : reads) {
@@ -96,7 +99,7 @@ public final class Survey {
             .anyMatch(each -> each.getValue().contains(item.get(each.getKey())));
     Part part = isWanted ? wanted : others;
     part.items.add(Item.ofEncoded(stored.encoded()));
-    part.bytes += bytes(stored);
+    part.bytes += bytes(item);
     while (wanted.items.size() + others.items.size() > ITEMS_MAX
         || wanted.bytes + others.bytes > bytesMax) {
       Part larger = wanted.bytes > others.bytes ? wanted : others;
@@ -104,8 +107,18 @@ public final class Survey {
     }
   }
 
+  /** With its rows in the indexes, most of which are sparse in a single-table design. */
   private long bytes(Item item) {
-    return (long) table.resources().size() * (ITEM_OVERHEAD_BYTES + item.size());
+    long bytes = 0;
+    KeySchema tableKey = table.own().key();
+    for (Target resource : resources) {
+      if (has(item, resource.key().attributes())) {
+        bytes +=
+            ITEM_OVERHEAD_BYTES
+                + resource.projection().project(item, resource.key(), tableKey).size();
+      }
+    }
+    return bytes;
   }
 
   static boolean has(Item item, List<KeyAttribute> attributes) {

@@ -204,11 +204,14 @@ public final class TableTrials implements AutoCloseable {
         target.key().attributes().stream()
             .allMatch(key -> kinds.knows(key.name()) && table.written().knows(key.name()));
     String index = target.index();
+    long rows =
+        items.sample().stream().filter(item -> Survey.has(item, target.key().attributes())).count();
     return new Verdict.Passed(
         runs,
         copied,
         isPartial || !isChecked,
         (after.writeUnits(index) - before.writeUnits(index)) / copied,
+        after.writeUnits(index) / Math.max(1, rows),
         (after.bytes(index) - before.bytes(index)) * items.itemCount() / copied);
   }
 
@@ -216,7 +219,11 @@ public final class TableTrials implements AutoCloseable {
       Rewrite rewrite, Copy.Pages expected, Copy.Pages actual) {
     if (expected.count != actual.count) {
       return String.format(
-          Locale.ROOT, "it returns %,d items instead of %,d", actual.count, expected.count);
+          Locale.ROOT,
+          "it returns %,d item%s instead of %,d",
+          actual.count,
+          actual.count == 1 ? "" : "s",
+          expected.count);
     }
     Read read = rewrite.read();
     List<Item> items = actual.items;

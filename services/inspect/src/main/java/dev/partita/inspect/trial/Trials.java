@@ -26,7 +26,7 @@ public record Trials(
   private static final int COPY_SHARE = 128;
   private static final int SANDBOX_SHARE = 16;
 
-  /** The items of a copy, times the indexes that hold them. */
+  /** The items of a copy, and their rows in its indexes. */
   long copyBytesMax() {
     return Math.min(COPY_BYTES_MAX, heapBytes / COPY_SHARE);
   }

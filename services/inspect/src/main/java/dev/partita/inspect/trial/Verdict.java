@@ -21,10 +21,16 @@ public sealed interface Verdict {
    *
    * @param isSampled whether the copy, or the check of the items and writes, was incomplete
    * @param addedWriteUnits for each item that is stored; negative for a smaller index
+   * @param rowWriteUnits of an item that a new index holds
    * @param addedBytes of storage, for all items of the table
    */
   record Passed(
-      List<Run> runs, int copiedItems, boolean isSampled, double addedWriteUnits, long addedBytes)
+      List<Run> runs,
+      int copiedItems,
+      boolean isSampled,
+      double addedWriteUnits,
+      double rowWriteUnits,
+      long addedBytes)
       implements Verdict {
     /** The mean read units of the recorded reads. */
     public double unitsBefore() {

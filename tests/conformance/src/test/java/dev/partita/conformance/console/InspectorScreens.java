@@ -27,11 +27,12 @@ record InspectorScreens(Page page, RawClient client) {
     send("GetItem", "'Key':{'id':{'N':'1'}}");
     send(
         "Scan",
-        "'FilterExpression':'email = :e','ExpressionAttributeValues':{':e':{'S':'"
+        "'Limit':25,'FilterExpression':'email = :e','ExpressionAttributeValues':{':e':{'S':'"
             + MARKUP
             + "'}}");
     page.see("FILTER email = '" + MARKUP)
         .see("ValidationException")
+        .see("LIMIT 25")
         .see("0 of 1")
         .see("KEY id = 'a'")
         .inspect("requests");
@@ -50,14 +51,16 @@ record InspectorScreens(Page page, RawClient client) {
     page.see("Not tried: none of the recorded requests finds an item now");
     send(
         "Scan",
-        "'FilterExpression':'email ="
+        "'Limit':25,'FilterExpression':'email ="
             + " :e','ExpressionAttributeValues':{':e':{'S':'ada@example.com'}}");
     page.click("Refresh")
-        .see("Proven")
-        .see("Saves a month")
+        .see("Leave it as it is")
+        .see("Does not pay")
+        .see("would cost $114.98 more")
+        .see("returned the same")
         .click("Terraform")
         .see("global_secondary_index");
-    page.screenshot("remedy").submit("Close").fill("Report on", "true").see("Proven");
+    page.screenshot("remedy").submit("Close").fill("Report on", "true").see("returned the same");
     page.inspect("advisor").click("Clear").see("No requests yet");
   }
 }

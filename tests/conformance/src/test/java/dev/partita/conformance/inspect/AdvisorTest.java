@@ -263,6 +263,7 @@ class AdvisorTest {
     good.query(
         "pk", "a", ",'ExclusiveStartKey':" + good.query("pk", "a", "").get("LastEvaluatedKey"));
     assertOnlyTheFirstGets("ignored-page", "LastEvaluatedKey");
+    assertOnlyTheFirstGets("ignored-page", "1 response ended early");
   }
 
   @Test

@@ -351,15 +351,16 @@ class RemediesTest {
     JsonNode sharer = found.get("c");
     assertEquals(payer.at("/Remedy/UpdateTable"), sharer.at("/Remedy/UpdateTable"));
     assertEquals(payer.get("Subject"), sharer.at("/Remedy/SharedWith"));
-    // The reads save the same, and a write unit a second costs $1.64 a month.
-    assertEquals(
-        1.64,
-        sharer.get("MonthlySaving").asDouble() - payer.get("MonthlySaving").asDouble(),
-        0.011);
-    // Another projection needs another name.
+    assertEquals(payer.at("/Remedy/UpdateTable"), found.get("g").at("/Remedy/UpdateTable"));
+    // A read unit a second costs $0.3285 a month. Each bears a third of a write unit, at $1.6425.
+    for (JsonNode each : found.values()) {
+      double units =
+          each.at("/Remedy/UnitsBefore").asDouble() - each.at("/Remedy/UnitsAfter").asDouble();
+      assertEquals(units * 0.3285 - 1.6425 / 3, each.get("MonthlySaving").asDouble(), 0.011);
+    }
     RemedyCheck check = new RemedyCheck(table);
     check.apply(payer.get("Remedy"));
-    check.apply(found.get("g").get("Remedy"));
+
     found.values().forEach(each -> each.at("/Remedy/Runs").forEach(check::compare));
   }
 

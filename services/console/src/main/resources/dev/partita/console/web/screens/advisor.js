@@ -17,7 +17,7 @@ const DOLLARS = new Intl.NumberFormat('en-US', { style: 'currency', currency: 'U
  *   Errors: Record<string, number>, UnitsPerRequest: number, P50Milliseconds: number,
  *   P99Milliseconds: number, MonthlyDollars: number, VectorSearchBytesPerRequest?: number}} AccessPattern
  * @typedef {{Rule: string, Subject: string}} Finding
- * @typedef {Finding & {Evidence: string, Change: string, Status: string, Trial?: string,
+ * @typedef {Finding & {Evidence: string, Change: string, Alternative?: string, Status: string, Trial?: string,
  *   MonthlySaving?: number, Remedy?: {Preparations: string[], Code: Record<string, string>}}} Advice
  * @typedef {{SilentNodes: string[], Untracked: number, OtherAccounts: boolean, Patterns: AccessPattern[],
  *   Advice: Advice[], OutOfTime: {Remedies: number, Checks: Finding[]},
@@ -32,13 +32,27 @@ const rest = (rows) =>
 /** @param {Finding} finding */
 const rule = (finding) => words(finding.Rule.replaceAll('-', ' '));
 
+/** The first sentence says what to do. @param {string} change */
+function changeView(change) {
+  const end = change.indexOf('. ') + 1 || change.length;
+  return p('', strong('', change.slice(0, end)), change.slice(end));
+}
+
+/** @param {Advice} finding */
+function saving({ MonthlySaving }) {
+  if (MonthlySaving === undefined) return '–';
+  if (MonthlySaving >= 0) return DOLLARS.format(MonthlySaving);
+  return ['Nothing', div('note', `would cost ${DOLLARS.format(-MonthlySaving)} more`)];
+}
+
 /** @typedef {(title: string, text: string) => void} ShowCode */
 
 /** @param {Advice} finding @param {ShowCode} show */
-const findingView = ({ Subject, Evidence, Change, Trial, Remedy }, show) => [
+const findingView = ({ Subject, Evidence, Change, Alternative, Trial, Remedy }, show) => [
   code('', Subject),
   p('', Evidence),
-  p('', strong('', Change)),
+  changeView(Change),
+  Alternative && p('note', 'For more reads or a larger table: ', Alternative),
   Remedy?.Preparations.map((step) => p('', strong('', 'First: '), step)),
   Trial && p('note', Trial),
   Remedy &&
@@ -51,8 +65,10 @@ const findingView = ({ Subject, Evidence, Change, Trial, Remedy }, show) => [
 ];
 
 /** @param {Advice} finding */
-const status = ({ Status }) =>
-  span(Status === 'proven' ? 'badge good' : 'badge', words(Status.replaceAll('-', ' ')));
+const status = ({ Status, Alternative }) =>
+  Alternative
+    ? span('badge', 'Does not pay')
+    : span(Status === 'proven' ? 'badge good' : 'badge', words(Status.replaceAll('-', ' ')));
 
 /** @param {AdviceReport} report @param {ShowCode} show */
 const advice = ({ Advice, Undecided }, show) =>
@@ -65,18 +81,11 @@ const advice = ({ Advice, Undecided }, show) =>
           ['Rule', (each) => span('badge warning', rule(each)), 'narrow'],
           ['Finding', (each) => findingView(each, show), 'wrapping'],
           ['Remedy', status, 'narrow'],
-          [
-            'Saves a month',
-            ({ MonthlySaving }) =>
-              MonthlySaving === undefined
-                ? '–'
-                : [DOLLARS.format(MonthlySaving), MonthlySaving < 0 && div('note', 'at this size')],
-            'number',
-          ],
+          ['Saves a month', saving, 'number'],
         ]),
     rest(Advice),
     Advice.some((each) => each.Remedy) &&
-      note('A saving includes the storage of a new index, and its writes at the same rate.'),
+      note('A saving includes the storage of a new index, and what it adds to writes.'),
     Undecided.length > 0 &&
       details(
         '',
