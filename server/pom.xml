@@ -44,7 +44,9 @@
       <!-- The documentation, which the server shows to browsers. -->
       <resource>
         <directory>${project.basedir}/..</directory>
-        <includes><include>*.md</include><include>docs/**/*.md</include></includes>
+        <includes>
+          <include>*.md</include><include>docs/**/*.md</include><include>docs/images/*</include>
+        </includes>
         <targetPath>dev/partita/server/page</targetPath>
       </resource>
     </resources>

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -40,6 +41,7 @@ final class Documents {
 
   private static final Pattern PATH =
       Pattern.compile("/(?:[A-Z]+|docs/[a-z]+/(?:adr/)?[A-Za-z0-9-]+)\\.md");
+  private static final Pattern IMAGE = Pattern.compile("/docs/images/[a-z0-9-]+\\.(png|svg)");
   private static final Pattern TITLE = Pattern.compile("(?m)^# (.+)$");
   private static final Pattern LINK = Pattern.compile("]\\(([\\w/-]+\\.md)\\)");
   private static final List<Extension> EXTENSIONS =
@@ -48,7 +50,7 @@ final class Documents {
   private final Parser parser = Parser.builder().extensions(EXTENSIONS).build();
 
   /** A heading, with its page's title, and the plain text up to the next heading. */
-  record Section(String address, String title, String text) {}
+  record Section(String address, int level, String heading, String title, String text) {}
 
   /** The README and the pages that it lists. */
   List<String> paths() {
@@ -74,6 +76,8 @@ final class Documents {
         sections.add(
             new Section(
                 path + "#" + ids.generateId(name),
+                heading.getLevel(),
+                name,
                 heading.getLevel() == 1 ? name : title(document) + ": " + name,
                 text.toString().replaceAll("\\s+", " ").strip()));
       }
@@ -98,11 +102,24 @@ final class Documents {
 
   /** The text of a document; null if there is none at this path. */
   @Nullable String find(String path) {
-    if (!PATH.matcher(path).matches()) {
-      return null;
-    }
+    byte[] content = PATH.matcher(path).matches() ? read(path) : null;
+    return content == null ? null : new String(content, StandardCharsets.UTF_8);
+  }
+
+  /** An image of the manual as a data URL, so that it needs no route; null if there is none. */
+  private static @Nullable String image(String path) {
+    byte[] content = IMAGE.matcher(path).matches() ? read(path) : null;
+    return content == null
+        ? null
+        : "data:image/"
+            + (path.endsWith(".svg") ? "svg+xml" : "png")
+            + ";base64,"
+            + Base64.getEncoder().encodeToString(content);
+  }
+
+  private static byte @Nullable [] read(String path) {
     try (InputStream in = Documents.class.getResourceAsStream(path.substring(1))) {
-      return in == null ? null : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      return in == null ? null : in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -124,7 +141,7 @@ final class Documents {
 
   /**
    * Renders a document, or part of one, from {@code path}. Links to files that exist only in the
-   * repository, such as sources, become plain text. Images are not in the jar and are hidden.
+   * repository, such as sources, become plain text. Images from elsewhere are hidden.
    */
   String html(String markdown, String path) {
     URI base = URI.create(path);
@@ -138,9 +155,10 @@ final class Documents {
               } else if (node instanceof Link link && !link.getDestination().contains(":")) {
                 // The start page shows a section under another path.
                 attributes.put("href", base.resolve(link.getDestination()).toString());
-              } else if (node instanceof Image) {
+              } else if (node instanceof Image image) {
+                String source = image(base.resolve(image.getDestination()).toString());
                 attributes.remove("src");
-                attributes.put("hidden", "");
+                attributes.put(source == null ? "hidden" : "src", Objects.toString(source, ""));
               }
             })
         .build()

@@ -15,6 +15,7 @@ final class ManualSearch {
   private static final int EXCERPT_LENGTH = 220;
   private static final int EXCERPT_LEAD = 60;
   private static final int HEADING_SCORE = 8;
+  private static final int PHRASE_SCORE = 12;
   private static final int OCCURRENCES_MAX = 4;
 
   /** Pages about tasks come before the reference, and that before the internals. */
@@ -63,7 +64,7 @@ final class ManualSearch {
           .markup("\">")
           .text(match.section.title())
           .markup("</a><br>")
-          .text(excerpt(match.section.text(), words.getFirst()))
+          .text(excerpt(match.section.text(), words))
           .markup("</p>");
     }
     return page.toString();
@@ -88,6 +89,7 @@ final class ManualSearch {
     } else if (address.startsWith("/docs/internals/")) {
       score = -TASK_SCORE;
     }
+    score += words.size() > 1 && entry.contains(String.join(" ", words)) ? PHRASE_SCORE : 0;
     for (String word : words) {
       score += entry.title.contains(word) ? HEADING_SCORE : 0;
       int at = entry.text.indexOf(word);
@@ -99,7 +101,9 @@ final class ManualSearch {
     return score;
   }
 
-  private static String excerpt(String text, String word) {
+  private static String excerpt(String text, List<String> words) {
+    String phrase = String.join(" ", words);
+    String word = lower(text).contains(phrase) ? phrase : words.getFirst();
     int lead = Math.min(text.length(), lower(text).indexOf(word) - EXCERPT_LEAD);
     int start = lead <= 0 ? 0 : text.lastIndexOf(' ', lead) + 1;
     int end = text.indexOf(' ', start + EXCERPT_LENGTH);

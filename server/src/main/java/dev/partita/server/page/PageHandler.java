@@ -142,6 +142,7 @@ public final class PageHandler implements RequestHandler {
 
   private String startPage(String url, List<TableDescriptor> tables, @Nullable TableCounts counts) {
     Html page = new Html();
+    page.markup("<h1>Partita</h1>");
     page.markup("<p>This is a database that speaks Amazon DynamoDB's API. Point any AWS SDK or the")
         .markup(" AWS CLI to <code>")
         .text(url)
@@ -197,20 +198,19 @@ public final class PageHandler implements RequestHandler {
         .markup("</tr>");
   }
 
-  private static HttpResponse framed(
-      int status, String title, String content, HttpRequest request) {
+  private HttpResponse framed(int status, String title, String content, HttpRequest request) {
     String page =
         frame()
             .replace("{title}", Html.escaped(title))
             .replace("{version}", Html.escaped(Version.text()))
-            .replace("{nonce}", request.requestId())
+            .replace("{pages}", Navigation.pages(documents, request.path()))
+            .replace("{contents}", Navigation.contents(documents, request.path()))
             .replace("{content}", content);
     return HttpResponse.text(status, "text/html; charset=utf-8", page)
         .withHeader(
             "Content-Security-Policy",
-            "default-src 'none'; img-src data:; style-src 'unsafe-inline'; script-src 'nonce-"
-                + request.requestId()
-                + "'; frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
+            "default-src 'none'; img-src 'self' data:; style-src 'self'; script-src 'self';"
+                + " frame-ancestors 'none'; base-uri 'none'; form-action 'self'")
         .withHeader("X-Content-Type-Options", "nosniff")
         .withHeader("Referrer-Policy", "no-referrer")
         .withHeader("Cache-Control", "no-store");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,14 @@ class ManualSearchTest {
     assertEquals(List.of(), links("table xylophone"));
     assertEquals(List.of(), links(" "));
     assertEquals(List.of(), links("table ".repeat(ManualSearch.QUERY_LENGTH_MAX)));
+  }
+
+  @Test
+  void aPhraseRanksAboveItsScatteredWords() {
+    for (String phrase : List.of("item collection", "a table", "read units")) {
+      String first = SEARCH.html(phrase).split("<p><a ", 3)[1];
+      assertTrue(first.toLowerCase(Locale.ROOT).contains(phrase), first);
+    }
   }
 
   @Test

@@ -70,6 +70,7 @@ class ConsoleTest {
 
   @AfterEach
   void noScriptFailed() {
+    page.resetSize();
     page.leave();
   }
 
@@ -147,6 +148,18 @@ class ConsoleTest {
     ItemScreens items = new ItemScreens(open(), "Shop").withOrders();
     items.groupCollections();
     items.runStatements();
+  }
+
+  @Test
+  void aSingleTableDesignFitsALaptop() {
+    SingleTableScreens screens = new SingleTableScreens(open().resize(1360, 850)).create();
+    screens.fitAndFoldCollections();
+    screens.chooseAnEntity();
+  }
+
+  @Test
+  void theManualLooksLikeTheConsole() {
+    new ManualScreens(open().resize(1360, 850), server.address()).read();
   }
 
   @Test

@@ -59,12 +59,12 @@ final class IndexKeyScreens {
     String rows =
         """
         [...document.querySelectorAll('.collections tr')]
-          .map(row => [...row.cells].slice(0, -2))
-          .map(cells => cells.map(cell => cell.firstChild.textContent).join(' '))
+          .map(row => [...row.querySelectorAll('.key, .title a')])
+          .map(keys => keys.map(key => key.textContent).join(' '))
           .sort().join()
         """;
-    assertEquals("cup 1 x 1,cup 2 z 4,t r a b,x 2,y 3", page.evaluate(rows).asText());
-    page.evaluate("document.querySelector('[rowspan=\"3\"] a').click()");
+    assertEquals("a b,cup 1,cup 2,x 1,x 2,y 3,z 4", page.evaluate(rows).asText());
+    page.evaluate("document.querySelector('.collections tbody:has(> :nth-child(4)) a').click()");
     page.see("3 returned of 3 read");
     assertEquals("1", page.value("Partition key r"));
   }

@@ -36,9 +36,7 @@ final class Page {
     browser.send(
         "Browser.setDownloadBehavior",
         Map.of("behavior", "allow", "downloadPath", downloads.toString()));
-    browser.send(
-        "Emulation.setDeviceMetricsOverride",
-        Map.of("width", 1280, "height", 860, "deviceScaleFactor", 1, "mobile", false));
+    resetSize();
     try (InputStream driver = Page.class.getResourceAsStream("/console/driver.js")) {
       String source =
           "window.patienceMillis = "
@@ -47,6 +45,27 @@ final class Page {
               + new String(driver.readAllBytes(), UTF_8);
       browser.send("Page.addScriptToEvaluateOnNewDocument", Map.of("source", source));
     }
+  }
+
+  Page resize(int width, int height) {
+    browser.send(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    return this;
+  }
+
+  void resetSize() {
+    resize(1280, 860);
+  }
+
+  /** Loads a page that is not part of the console. */
+  Page navigate(URI address) {
+    browser.send("Page.navigate", Map.of("url", address.toString()));
+    Patience.await(
+        address + " is loaded",
+        () ->
+            evaluate("document.readyState + location.href").asText().equals("complete" + address));
+    return this;
   }
 
   /** Shows the first screen of a server's console, which is loaded only if it is not open. */

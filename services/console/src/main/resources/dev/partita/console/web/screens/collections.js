@@ -1,9 +1,12 @@
 // The single-table view: items grouped by item collection, as the table or an index has them.
 
 import { h } from 'preact';
+import { useState } from 'preact/hooks';
+import { entityReader, shortFirst } from '../data/entities.js';
+import { columnsOf } from '../data/export.js';
 import { parametersFor, startOf } from '../data/query.js';
 import { indexesOf, keyNames, keyOf, keyParts, sourceOf, sourceOptions } from '../data/schema.js';
-import { attribute, orderedEntries } from '../data/values.js';
+import { attribute } from '../data/values.js';
 import { action, segments } from '../ui/controls.js';
 import { a, div, span, tableElement, tbody, td, th, thead, tr } from '../ui/dom.js';
 import { counted, shortened } from '../ui/format.js';
@@ -19,69 +22,92 @@ import { useSavedNotice } from './saved-notice.js';
 const PAGE_SIZE = 200;
 const ATTRIBUTES_MAX = 12;
 
-/** @param {Item} item @param {string[]} keys of the source, which have their own columns @param {string[]} first */
-function attributes(item, keys, first) {
-  const entries = orderedEntries(item, first).filter(([name]) => !keys.includes(name));
-  return div(
-    'attributes',
-    entries
+/** One line. @param {Item} item @param {string[]} names in the order in which they are shown */
+function attributes(item, names) {
+  const present = names.filter((name) => attribute(item, name));
+  return [
+    present
       .slice(0, ATTRIBUTES_MAX)
-      .map(([name, value]) => div('', span('note', shortened(name, 30)), valueView(value, 40))),
-    entries.length > ATTRIBUTES_MAX && span('note', `and ${entries.length - ATTRIBUTES_MAX} more`),
-  );
+      .map((name) =>
+        span('pair', span('note', shortened(name, 30)), ' ', valueView(attribute(item, name), 40)),
+      ),
+    present.length > ATTRIBUTES_MAX && span('note', `and ${present.length - ATTRIBUTES_MAX} more`),
+  ];
 }
 
-/** @param {Table} table @param {string} index @param {Item[]} items @param {(item: Item) => void} edit */
-function collectionTable(table, index, items, edit) {
+/** @param {{table: Table, index: string, items: Item[], edit: (item: Item) => void}} properties */
+function CollectionTable({ table, index, items, edit }) {
+  const [folded, setFolded] = useState(/** @type {string[]} */ ([]));
   const { partition, sort } = keyParts(sourceOf(table, index));
-  const keys = [...partition, ...sort];
   const collections = Map.groupBy(items, (item) =>
     JSON.stringify(partition.map((name) => attribute(item, name))),
   );
-  /** @param {Item[]} members */
-  function collectionCells(members) {
-    const [first] = members;
-    const query = parametersFor(table, index, first, 'collection');
-    const link = { href: href(['tables', table.TableName, 'items'], query) };
-    return partition.map((name, i) =>
+  const others = columnsOf(items, []).filter((name) => ![...partition, ...sort].includes(name));
+  const names = shortFirst(others, items);
+  const entityOf = entityReader(items, keyNames(table));
+  const hasEntities = items.some(entityOf);
+  // Where each item is alone in its collection, a heading for each would only take room.
+  const isFlat = collections.size === items.length;
+  const keys = isFlat ? partition : [];
+  /** @param {Item} item @param {string} name */
+  function link(item, name) {
+    const query = parametersFor(table, index, item, 'collection');
+    const address = href(['tables', table.TableName, 'items'], query);
+    return a({ href: address }, valueView(attribute(item, name), 60));
+  }
+  /** @param {string} id @param {Item[]} members */
+  function title(id, members) {
+    const isOpen = !folded.includes(id);
+    const toggle = () => setFolded(isOpen ? [...folded, id] : folded.filter((each) => each !== id));
+    return tr(
+      'title',
       th(
-        { scope: 'rowgroup', rowSpan: members.length },
-        a(link, valueView(attribute(first, name), 60)),
-        i === 0 && div('note', counted(members.length, 'item')),
+        { scope: 'rowgroup', colSpan: keys.length + sort.length + Number(hasEntities) + 2 },
+        action('', toggle, {
+          class: 'link fold',
+          'aria-label': 'Items of the collection',
+          'aria-expanded': isOpen,
+        }),
+        partition.map((name) => span('pair', span('note', name), ' ', link(members[0], name))),
+        span('note', counted(members.length, 'item')),
       ),
     );
   }
+  /** @param {Item} item */
+  const line = (item) =>
+    tr(
+      '',
+      keys.map((name) => td('key', link(item, name))),
+      sort.map((name) => td('key', valueView(attribute(item, name), 60))),
+      hasEntities && td('narrow', entityOf(item) && span('badge', shortened(entityOf(item), 30))),
+      td('attributes', attributes(item, names)),
+      td(
+        'narrow',
+        action('Edit', () => edit(keyOf(table, item)), { class: 'link' }),
+      ),
+    );
+  const isAllFolded = [...collections.keys()].every((id) => folded.includes(id));
+  const foldAll = () => setFolded(isAllFolded ? [] : [...collections.keys()]);
+  const head = tr(
+    '',
+    [...keys, ...sort].map((name) => th('key', name)),
+    hasEntities && th('', 'Entity'),
+    th('', 'Attributes'),
+    th(
+      'narrow',
+      !isFlat && action(isAllFolded ? 'Unfold all' : 'Fold all', foldAll, { class: 'link' }),
+    ),
+  );
+  const bodies = Array.from(collections, ([id, members]) =>
+    tbody(
+      { key: id },
+      !isFlat && title(id, members),
+      (isFlat || !folded.includes(id)) && members.map(line),
+    ),
+  );
   return div(
     'scroll',
-    tableElement(
-      'collections',
-      thead(
-        '',
-        tr(
-          '',
-          keys.map((name) => th('key', name)),
-          th('', 'Attributes'),
-          th({ 'aria-label': 'Actions' }),
-        ),
-      ),
-      Array.from(collections.values(), (members) =>
-        tbody(
-          '',
-          members.map((item, i) =>
-            tr(
-              '',
-              i === 0 && collectionCells(members),
-              sort.map((name) => td('', valueView(attribute(item, name), 60))),
-              td('', attributes(item, keys, keyNames(table))),
-              td(
-                'narrow',
-                action('Edit', () => edit(keyOf(table, item)), { class: 'link' }),
-              ),
-            ),
-          ),
-        ),
-      ),
-    ),
+    tableElement(isFlat ? 'collections' : 'collections folding', thead('', head), bodies),
   );
 }
 
@@ -111,15 +137,18 @@ export function Collections({ table, parameters }) {
   const set = (name) => go(['tables', table.TableName, 'collections'], name ? { index: name } : {});
   const more = result.data?.LastEvaluatedKey;
   return [
-    div('row', segments('Table or index', { value: index, set }, sourceOptions(indexesOf(table)))),
-    pager(
-      ['First page', start, () => set(index)],
-      ['Next page', more, () => setParameter('start', JSON.stringify(more))],
+    div(
+      'row paging',
+      segments('Table or index', { value: index, set }, sourceOptions(indexesOf(table))),
+      pager(
+        ['First page', start, () => set(index)],
+        ['Next page', more, () => setParameter('start', JSON.stringify(more))],
+      ),
     ),
     loaded(result, (page) => [
       h(ResultBar, { sent: { operation: 'Scan', request }, page }),
       page.Items?.length
-        ? collectionTable(table, index, page.Items, edit)
+        ? h(CollectionTable, { key: index, table, index, items: page.Items, edit })
         : empty(
             'No items',
             index

@@ -3,13 +3,14 @@
 import { h } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { deleteItems } from '../data/edit.js';
+import { entityReader } from '../data/entities.js';
 import { parametersOf, searchOf, startOf } from '../data/query.js';
 import { keyNames } from '../data/schema.js';
 import { typeOf } from '../data/values.js';
-import { action } from '../ui/controls.js';
+import { action, selectField } from '../ui/controls.js';
 import { Confirmation } from '../ui/dialog.js';
 import { div } from '../ui/dom.js';
-import { counted } from '../ui/format.js';
+import { counted, shortened } from '../ui/format.js';
 import { useApi, useDialog } from '../ui/hooks.js';
 import { itemGrid } from '../ui/item-grid.js';
 import { empty, errorBox, loaded, note } from '../ui/layout.js';
@@ -57,6 +58,33 @@ function useTypes(page) {
   return types;
 }
 
+/** The choice lasts from page to page, but not to another search. @param {Table} table @param {Page | undefined} page @param {string} query */
+function useEntity(table, page, query) {
+  const [choice, setChoice] = useState({ query, name: '' });
+  const value = choice.query === query ? choice.name : '';
+  return useMemo(() => {
+    const items = page?.Items ?? [];
+    const entityOf = entityReader(items, keyNames(table));
+    const groups = Map.groupBy(items, entityOf);
+    /** @type {[string, string][]} */
+    const options = [...new Set([...groups.keys(), value])]
+      .filter(Boolean)
+      .toSorted()
+      .map((name) => [name, `${shortened(name, 40)} (${groups.get(name)?.length ?? 0})`]);
+    /** @param {string} name */
+    const set = (name) => setChoice({ query, name });
+    return {
+      page: page && value ? { ...page, Items: groups.get(value) ?? [] } : page,
+      field:
+        (groups.size > 1 || value) &&
+        selectField('Entity', { value, set }, [
+          ['', `All on this page (${items.length})`],
+          ...options,
+        ]),
+    };
+  }, [page, value, query]);
+}
+
 /** @param {Read} read @param {Page} page @param {() => void} upload */
 function emptyPage({ operation, request }, page, upload) {
   if (page.LastEvaluatedKey)
@@ -84,7 +112,8 @@ function emptyPage({ operation, request }, page, upload) {
  * @param {object} properties
  * @param {Table} properties.table
  * @param {Read} properties.read
- * @param {Page} properties.page
+ * @param {Page} properties.whole as it was read
+ * @param {Page} properties.page its items of the chosen entity
  * @param {string[]} properties.keys
  * @param {string | undefined} properties.timeToLive
  * @param {import('../ui/item-grid.js').Sorting} properties.sorting
@@ -92,13 +121,27 @@ function emptyPage({ operation, request }, page, upload) {
  * @param {() => void} properties.refresh
  * @param {() => void} properties.upload
  */
-function Result({ table, read, page, keys, timeToLive, sorting, announce, refresh, upload }) {
+function Result({
+  table,
+  read,
+  whole,
+  page,
+  keys,
+  timeToLive,
+  sorting,
+  announce,
+  refresh,
+  upload,
+}) {
   const api = useApi();
   const { element, open, close } = useDialog();
   const [chosen, select] = useState(/** @type {Item[]} */ ([]));
   // An edited cell changes its row only: repeating a filtered search could read the whole table.
-  const [edited, setEdited] = useState({ page, items: page.Items ?? [] });
-  const items = edited.page === page ? edited.items : (page.Items ?? []);
+  const [edits, setEdits] = useState(/** @type {Map<Item, Item>} */ (new Map()));
+  const items = useMemo(
+    () => (page.Items ?? []).map((item) => edits.get(item) ?? item),
+    [page, edits],
+  );
   const selected = chosen.filter((item) => items.includes(item));
   const [first] = selected;
   const indexes = table.VectorIndexes;
@@ -116,7 +159,9 @@ function Result({ table, read, page, keys, timeToLive, sorting, announce, refres
     function replace(changed) {
       /** @param {Item} other */
       const current = (other) => (other === item ? changed : other);
-      setEdited((old) => ({ page, items: (old.page === page ? old.items : items).map(current) }));
+      setEdits(
+        (old) => new Map((whole.Items ?? []).map((each) => [each, current(old.get(each) ?? each)])),
+      );
       select((old) => old.map(current));
       announce(changed);
     }
@@ -142,7 +187,7 @@ function Result({ table, read, page, keys, timeToLive, sorting, announce, refres
   return [
     h(
       ResultBar,
-      { sent: read, page },
+      { sent: read, page: whole },
       selected.length > 0 &&
         action(`Delete ${counted(selected.length, 'item')}`, () => open(remove()), {
           class: 'danger',
@@ -160,7 +205,9 @@ function Result({ table, read, page, keys, timeToLive, sorting, announce, refres
       action('Download', () => open(download())),
     ),
     items.length === 0
-      ? emptyPage(read, page, upload)
+      ? whole.Items?.length
+        ? empty('No items of this entity', 'This page has only other entities.')
+        : emptyPage(read, page, upload)
       : itemGrid(items, keys, {
           verb: 'Edit',
           open: edit,
@@ -184,6 +231,7 @@ export function Items({ table, parameters, changed }) {
   const [runs, setRuns] = useState(0);
   const { result, progress } = useSearch(table, search, startKey, [query, start, runs]);
   const types = useTypes(result.data?.page);
+  const entity = useEntity(table, result.data?.page, query);
   const { element, open, close } = useDialog();
   const timeToLive = useTimeToLive(table);
   const notice = useSavedNotice(table, parameters);
@@ -218,10 +266,14 @@ export function Items({ table, parameters, changed }) {
   const more = result.data?.page.LastEvaluatedKey;
   return [
     h(SearchForm, { table, types, initial: search, run }),
-    pager(
-      ['First page', start, () => run(search)],
-      ['Previous page', back, () => location.assign(back ?? '')],
-      ['Next page', more, () => next(more)],
+    div(
+      'row paging',
+      entity.field,
+      pager(
+        ['First page', start, () => run(search)],
+        ['Previous page', back, () => location.assign(back ?? '')],
+        ['Next page', more, () => next(more)],
+      ),
     ),
     progress,
     (result.data || !progress) &&
@@ -236,7 +288,8 @@ export function Items({ table, parameters, changed }) {
           table,
           read,
           keys,
-          page,
+          whole: page,
+          page: entity.page ?? page,
           sorting,
           refresh,
           timeToLive: timeToLive.data,

@@ -131,7 +131,7 @@ export function SearchForm({ table, types, initial, run }) {
   /** @param {Filter[]} changed */
   const setFilters = (changed) => set({ ...values, filters: changed });
   return form(
-    { class: 'card', onSubmit: submitting(() => run(shownSearch(table, values))) },
+    { class: 'card search', onSubmit: submitting(() => run(shownSearch(table, values))) },
     div(
       'row',
       segments('Operation', bind('mode'), [

@@ -2,6 +2,7 @@
 
 import { h } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { shortFirst } from '../data/entities.js';
 import { columnsOf } from '../data/export.js';
 import { sortedItems } from '../data/order.js';
 import { attribute, typeOf, valueText } from '../data/values.js';
@@ -126,7 +127,11 @@ function ItemGrid({ items, keys, verb, open, selection, editCell, timeToLive, ..
   const dialog = useDialog();
   const ownSorting = useState(/** @type {Sort | null} */ (null));
   const sorting = view.sorting ?? ownSorting;
-  const all = useMemo(() => columnsOf(items, keys), [items, JSON.stringify(keys)]);
+  const all = useMemo(() => {
+    const others = columnsOf(items, keys).filter((name) => !keys.includes(name));
+    // The page is as it was read, so that an edit does not move its column.
+    return [...new Set(keys), ...shortFirst(others, view.page?.Items ?? items)];
+  }, [items, JSON.stringify(keys)]);
   const { columns, ...choice } = useColumns(all, keys, view.scope);
   const sort = sorting[0] && columns.includes(sorting[0].name) ? sorting[0] : null;
   const order = useMemo(
