@@ -1,6 +1,7 @@
 package dev.partita.engine.globalindex;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.Group;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,11 @@ public final class IndexPropagation implements ChangeListener {
   private final Clock clock;
   private final PropagationDelay delay;
   private final boolean holdsAnswers;
+  private final @Nullable IndexWait indexWait;
+
+  /** By table id: how many of the partitions led here have indexes that are behind. */
+  private final Map<Integer, Integer> behind = new ConcurrentHashMap<>();
+
   private final Map<PartitionId, IndexPropagator> propagators = new ConcurrentHashMap<>();
 
   /** What runs the propagators of each group, since the present leadership began. */
@@ -55,6 +62,22 @@ public final class IndexPropagation implements ChangeListener {
    */
   public IndexPropagation(
       Scheduler scheduler, Clock clock, PropagationDelay delay, boolean holdsAnswers) {
+    this(scheduler, clock, delay, holdsAnswers, /* indexWait= */ null);
+  }
+
+  /**
+   * As above.
+   *
+   * @param indexWait null on a single server, where responses wait without a limit
+   */
+  @Internal
+  public IndexPropagation(
+      Scheduler scheduler,
+      Clock clock,
+      PropagationDelay delay,
+      boolean holdsAnswers,
+      @Nullable IndexWait indexWait) {
+    this.indexWait = indexWait;
     this.task = new LeaderTask<>("global index propagation", scheduler, this::begin);
     this.clock = clock;
     this.delay = delay;
@@ -129,6 +152,23 @@ public final class IndexPropagation implements ChangeListener {
   @Override
   public boolean holdsAnswers(PartitionDescriptor descriptor) {
     return tableHoldingAnswers(descriptor) != null;
+  }
+
+  @Internal
+  @Override
+  public boolean exemptsClients(PartitionDescriptor descriptor) {
+    return indexWait != null
+        && (indexWait.millisMax() == 0 || behind.containsKey(descriptor.tableId()));
+  }
+
+  /** The indexes of one more, or one fewer, partition of a table are behind. */
+  void noteLag(int tableId, boolean isBehind) {
+    behind.merge(
+        tableId, isBehind ? 1 : -1, (count, more) -> count + more == 0 ? null : count + more);
+  }
+
+  @Nullable IndexWait indexWait() {
+    return indexWait;
   }
 
   private @Nullable TableDescriptor tableHoldingAnswers(PartitionDescriptor descriptor) {
@@ -208,6 +248,10 @@ public final class IndexPropagation implements ChangeListener {
 
   long delayMillis(String tableName) {
     return delay.millis(tableName);
+  }
+
+  long monotonicMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
   }
 
   long wallMillis() {

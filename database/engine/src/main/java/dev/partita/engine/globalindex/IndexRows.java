@@ -7,34 +7,41 @@ import dev.partita.engine.group.IndexRowWrite.Cost;
 import dev.partita.engine.group.LoggedChange;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PartitionId;
-import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.index.RowChange;
 import dev.partita.engine.metadata.Index;
+import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.Item;
 import dev.partita.model.api.IndexStatus;
+import dev.partita.storage.format.KeyRange;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** The rows of a table's global indexes that are derived from changes of one partition. */
 final class IndexRows {
   private static final int ROW_OVERHEAD_BYTES = 64;
 
   private final long throughSequence;
+  private final Predicate<byte[]> takesKey;
   private final Map<PartitionPlacement, Rows> byPartition = new LinkedHashMap<>();
 
   private static final class Rows {
     final int tableId;
+    final KeyRange range;
     final List<IndexRowWrite> writes = new ArrayList<>();
     int bytes;
 
-    Rows(int tableId) {
+    Rows(int tableId, KeyRange range) {
       this.tableId = tableId;
+      this.range = range;
     }
   }
 
@@ -43,8 +50,14 @@ final class IndexRows {
    *
    * @param carriedBefore changes up to this sequence may have been carried before, by an earlier
    *     run of the node
+   * @param takesKey selects the rows, by whole index partitions
    */
-  IndexRows(TableDescriptor table, List<LoggedChange> changes, long carriedBefore) {
+  IndexRows(
+      TableDescriptor table,
+      List<LoggedChange> changes,
+      long carriedBefore,
+      Predicate<byte[]> takesKey) {
+    this.takesKey = takesKey;
     this.throughSequence = changes.isEmpty() ? 0 : changes.getLast().sequence();
     for (Index any : table.indexes()) {
       if (any instanceof PropagatedIndex index && index.followsChanges()) {
@@ -88,18 +101,30 @@ final class IndexRows {
   }
 
   private void add(PropagatedIndex index, IndexRowWrite write) {
+    if (!takesKey.test(write.key())) {
+      return;
+    }
+    PartitionMap map = index.partitionMap();
     Rows target =
         byPartition.computeIfAbsent(
-            index.partitionMap().placement(write.key()), _ -> new Rows(index.number()));
+            map.placement(write.key()),
+            _ ->
+                new Rows(
+                    index.number(),
+                    map.range(map.firstIndexOf(KeyRange.of(write.key(), write.key())))));
     target.writes.add(write);
     Item row = write.row();
     target.bytes +=
         write.key().length + ROW_OVERHEAD_BYTES + (row == null ? 0 : row.encoded().length);
   }
 
-  /** The group of each of the {@link #commands}. */
-  List<ReplicationGroupId> groups() {
-    return byPartition.keySet().stream().map(PartitionPlacement::group).toList();
+  /** A new target for each of the {@link #commands}. */
+  List<Chunk.Target> targets() {
+    return byPartition.entrySet().stream()
+        .map(each ->
+            new Chunk.Target(
+                each.getKey().group(), each.getValue().range, new CompletableFuture<>()))
+        .toList();
   }
 
   /**
@@ -107,8 +132,10 @@ final class IndexRows {
    *
    * @param source the partition that the changes come from
    * @param epoch of the source
+   * @param callbacks by the command's place in the result
    */
-  List<ApplyIndexRows> commands(PartitionId source, long epoch, Consumer<Outcome> callback) {
+  List<ApplyIndexRows> commands(
+      PartitionId source, long epoch, IntFunction<Consumer<Outcome>> callbacks) {
     List<ApplyIndexRows> commands = new ArrayList<>(byPartition.size());
     byPartition.forEach((placement, rows) ->
         commands.add(
@@ -120,7 +147,7 @@ final class IndexRows {
                 rows.writes,
                 throughSequence,
                 rows.bytes,
-                callback)));
+                callbacks.apply(commands.size()))));
     return commands;
   }
 }

@@ -456,9 +456,12 @@ final class GroupWriter {
 
   /** Only answers to clients are held: side flows need theirs to continue. */
   private boolean isHeld(Batch.Answer answer) {
-    return !answer.recorded().isEmpty()
-        && !(answer.command() instanceof GroupCommand.RefreshItems)
-        && changeListener.holdsAnswers(answer.recorded().getFirst().descriptor);
+    if (answer.recorded().isEmpty() || answer.command() instanceof GroupCommand.RefreshItems) {
+      return false;
+    }
+    PartitionDescriptor partition = answer.recorded().getFirst().descriptor;
+    return changeListener.holdsAnswers(partition)
+        && (CommandCost.isBulk(answer.command()) || !changeListener.exemptsClients(partition));
   }
 
   private static void answerAll(Batch batch, Outcome outcome) {

@@ -25,6 +25,11 @@ record NotedChanges(Set<PartitionId> changed, Set<IntConsumer> watchers, ChangeL
   }
 
   @Override
+  public boolean exemptsClients(PartitionDescriptor partition) {
+    return next.exemptsClients(partition);
+  }
+
+  @Override
   public boolean writesIndexRows(PartitionDescriptor partition) {
     return next.writesIndexRows(partition);
   }

@@ -7,6 +7,7 @@ import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.fake.ManualScheduler;
 import dev.partita.engine.fake.SettableClock;
 import dev.partita.engine.globalindex.IndexPropagation;
+import dev.partita.engine.globalindex.IndexWait;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.group.ExpiringItem;
 import dev.partita.engine.group.GroupCommand;
@@ -100,6 +101,9 @@ final class TestNode implements AutoCloseable {
   /** See {@link IndexPropagation}; taken at the next start. */
   boolean holdsAnswers;
 
+  /** Null as on a single server, or see {@link IndexWait}; taken at the next start. */
+  @Nullable Long indexWaitMillis;
+
   /** Whether backfills must leave room for short requests. */
   boolean hasClients;
 
@@ -127,7 +131,12 @@ final class TestNode implements AutoCloseable {
 
   private ControlPlane open(boolean maySufferLoss) {
     IndexPropagation propagation =
-        new IndexPropagation(scheduler, Clock.SYSTEM, table -> delay.millis(table), holdsAnswers);
+        new IndexPropagation(
+            scheduler,
+            Clock.SYSTEM,
+            table -> delay.millis(table),
+            holdsAnswers,
+            indexWaitMillis == null ? null : new IndexWait(scheduler, indexWaitMillis));
     groups =
         new Groups(
             IntStream.range(0, groupCount)

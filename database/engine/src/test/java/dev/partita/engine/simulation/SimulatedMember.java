@@ -8,6 +8,7 @@ import dev.partita.engine.cluster.ClusterGroups;
 import dev.partita.engine.cluster.PeerRequests;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.globalindex.IndexPropagation;
+import dev.partita.engine.globalindex.IndexWait;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.TableCatalog;
@@ -34,6 +35,7 @@ final class SimulatedMember {
   static final ServerIdentity IDENTITY = new ServerIdentity("us-east-1", "000000000000");
 
   private static final ExpirySettings EXPIRY = new ExpirySettings(Duration.ofMillis(500), 8, 5_000);
+  private static final long INDEX_WAIT_MILLIS = 500;
   private static final int ANSWER_MILLIS_MAX = 5_000;
   private static final int STALENESS_MILLIS_MAX = 1_000;
 
@@ -69,7 +71,9 @@ final class SimulatedMember {
                     new SimulatedScheduler(surroundings.timeline(), life, "propagation")),
             surroundings.timeline(),
             PropagationDelay.NONE,
-            holdsAnswers);
+            holdsAnswers,
+            new IndexWait(
+                new SimulatedScheduler(surroundings.timeline(), life, "timer"), INDEX_WAIT_MILLIS));
     this.groups =
         new ClusterGroups(
             id,
