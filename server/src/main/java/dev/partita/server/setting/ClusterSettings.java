@@ -36,6 +36,15 @@ public final class ClusterSettings {
               "milliseconds that a replica may lag and still serve eventually consistent"
                   + " reads; with 0 the leader serves all");
 
+  public static final Setting<Long> INDEX_WAIT_MAX =
+      define(
+              "index-wait-max",
+              Parser.number("[0-9]{1,7}", "is not a number of milliseconds"),
+              "500")
+          .reference(
+              "milliseconds that a write [waits for global indexes](clusters.md#global-indexes) in"
+                  + " other groups; 0 does not wait, as on AWS");
+
   public static final Setting<Duration> AUTH_STALENESS_MAX =
       define("auth-staleness-max", Parser.SECONDS, "5")
           .combined()
