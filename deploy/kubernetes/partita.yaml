@@ -126,6 +126,9 @@ spec:
               value: /certificates/server.pem
             - name: PARTITA_TLS_KEY
               value: /certificates/server.key
+            # Writes do not wait for global indexes in other groups, as on AWS.
+            - name: PARTITA_INDEX_WAIT_MAX
+              value: "0"
             # Backups: uncomment all three, and give the pods credentials for S3.
             #- {name: PARTITA_OBJECT_STORE, value: s3}
             #- {name: PARTITA_ARCHIVE_KEY_FILE, value: /certificates/archive.key}

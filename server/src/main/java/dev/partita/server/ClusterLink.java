@@ -89,7 +89,7 @@ final class ClusterLink {
     }
     this.recovery = new RecoveryAgent(cluster.node(), directory, network);
     network.start();
-    this.peers = new KnownPeers(cluster, network, basics.scheduler());
+    this.peers = new KnownPeers(cluster, network, basics.timers());
     this.links = peers.links();
     basics.clock().join(network::clocksAt);
     this.entry =
@@ -120,7 +120,7 @@ final class ClusterLink {
             cluster.certificates(),
             basics.configuration().memory().peerLimits(basics.regionCount())),
         basics.clock(),
-        BrokenInvariants.withoutHalts(basics.scheduler()),
+        BrokenInvariants.withoutHalts(basics.timers()),
         basics.random());
   }
 
@@ -155,7 +155,7 @@ final class ClusterLink {
 
   /** Wraps {@code engine}: requests for tables that this node does not know yet are retried. */
   Database catchingUp(Database engine, TableCatalog catalog) {
-    news = new TableNews(engine, catalog, network, basics.scheduler());
+    news = new TableNews(engine, catalog, network, basics.timers());
     return news;
   }
 

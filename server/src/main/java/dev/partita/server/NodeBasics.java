@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clock the confirmed time of the node
  * @param serviceClock the clock that tests may shift
- * @param scheduler runs the steps of side flows
+ * @param scheduler runs the steps of side flows, which may wait for the disk
+ * @param timers runs timeouts, pings and retries, which never do
  * @param capacities what tables may use and have used here
  * @param splits the latest splits of partitions
  * @param regionCount the number of regions that share the budgets of this process
@@ -37,6 +38,7 @@ record NodeBasics(
     ShiftableClock serviceClock,
     RandomSource random,
     ThreadScheduler scheduler,
+    ThreadScheduler timers,
     FatalErrorHandler fatalErrorHandler,
     Capacities capacities,
     SplitHistory splits,
@@ -93,6 +95,8 @@ record NodeBasics(
         serviceClock,
         random,
         scheduler,
+        // An account's stores are on the heap.
+        account == null ? BrokenInvariants.scheduler("timer", 1, halting) : scheduler,
         halting,
         new Capacities(serviceClock, configuration.capacity(), heap.samples()),
         new SplitHistory(clock),

@@ -5,6 +5,7 @@ import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.ControlPlaneSettings;
 import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.globalindex.IndexPropagation;
+import dev.partita.engine.globalindex.IndexWait;
 import dev.partita.engine.globalindex.PropagationDelay;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.TableCatalog;
@@ -12,6 +13,7 @@ import dev.partita.engine.system.SystemTable;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.health.Readiness;
+import dev.partita.server.setting.ClusterSettings;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Durability;
 import java.io.IOException;
@@ -66,6 +68,7 @@ record Region(
                 basics, directory, link, indexPropagation, home == null ? null : home.groups));
     SideFlows.meter(basics, groups.catalog());
     Executor background = parts.open(Executors.newVirtualThreadPerTaskExecutor());
+    parts.open(basics.timers());
     parts.open(basics.scheduler());
     new DirectoryWatch(directory, basics.scheduler(), basics.fatalErrorHandler()).start();
     AccountStorage account = basics.account();
@@ -96,7 +99,11 @@ record Region(
         basics.scheduler(),
         basics.clock(),
         controls == null ? PropagationDelay.NONE : controls.indexDelays(),
-        /* holdsAnswers= */ true);
+        /* holdsAnswers= */ true,
+        basics.configuration().cluster() == null
+            ? null
+            : new IndexWait(
+                basics.timers(), basics.configuration().get(ClusterSettings.INDEX_WAIT_MAX)));
   }
 
   /** Continues what was begun with tables, and lets the indexes follow them. */
@@ -152,7 +159,7 @@ record Region(
         flows.streams(),
         basics.identity(),
         () -> address.get().getHostString() + ":" + address.get().getPort(),
-        basics.scheduler(),
+        basics.timers(),
         basics.clock(),
         basics.capacities(),
         basics.fatalErrorHandler(),

@@ -206,6 +206,7 @@ public final class ServerCluster implements AutoCloseable {
     environment.putIfAbsent("PARTITA_REPLICATION_GROUPS", Integer.toString(founders));
     // Tests expect to read what they have written.
     environment.putIfAbsent("PARTITA_STALENESS_MAX", "0");
+    environment.putIfAbsent("PARTITA_INDEX_WAIT_MAX", "600000");
     environment.values().removeIf(SHIPPED_DEFAULT::equals);
     return ServerProcess.launchPooled(
         JvmPool.CLUSTER_NODES, dataDirectory(node), environment, options);

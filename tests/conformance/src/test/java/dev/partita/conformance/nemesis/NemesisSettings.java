@@ -15,13 +15,19 @@ import java.util.random.RandomGenerator;
  */
 record NemesisSettings(Map<String, String> environment, Duration stalenessMax) {
   private static final String STALENESS_MAX = "PARTITA_STALENESS_MAX";
+  private static final String INDEX_WAIT_MAX = "PARTITA_INDEX_WAIT_MAX";
   private static final String GROUPS = "PARTITA_REPLICATION_GROUPS";
 
   /** The bound is the manual's, so that the run also checks the default itself. */
   static final NemesisSettings DEFAULTS =
       new NemesisSettings(
           Map.of(
-              STALENESS_MAX, ServerCluster.SHIPPED_DEFAULT, GROUPS, ServerCluster.SHIPPED_DEFAULT),
+              STALENESS_MAX,
+              ServerCluster.SHIPPED_DEFAULT,
+              GROUPS,
+              ServerCluster.SHIPPED_DEFAULT,
+              INDEX_WAIT_MAX,
+              ServerCluster.SHIPPED_DEFAULT),
           Duration.ofSeconds(1));
 
   /** An impatient balancer, and other settings that the seed chooses. */
@@ -34,6 +40,7 @@ record NemesisSettings(Map<String, String> environment, Duration stalenessMax) {
     environment.put("PARTITA_BALANCE_AFTER", choose(random, "3", "10"));
     environment.put("PARTITA_BALANCE_BANDWIDTH", choose(random, "4M", "32M", "256M"));
     environment.put("PARTITA_AUTH_STALENESS_MAX", choose(random, "5", "10"));
+    environment.put(INDEX_WAIT_MAX, choose(random, "0", "500"));
     return new NemesisSettings(environment, Duration.ofMillis(Long.parseLong(stalenessMillis)));
   }
 
