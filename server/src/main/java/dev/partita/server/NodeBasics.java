@@ -46,8 +46,6 @@ record NodeBasics(
     SharedHeap heap,
     @Nullable TestControls controls,
     @Nullable AccountStorage account) {
-  private static final int SIDE_FLOW_THREADS = 2;
-
   static NodeBasics of(NodeConfiguration configuration, Clock clock, RandomSource random) {
     ConfirmedClock confirmed = confirming(configuration, clock);
     SharedHeap heap = SharedHeap.of(configuration, clock);
@@ -87,7 +85,8 @@ record NodeBasics(
     ShiftableClock serviceClock = new ShiftableClock(clock);
     serviceClock.onShift(clock::confirm); // A test that moves the clock expects things to expire.
     FatalErrorHandler halting = FatalErrorHandler.halting();
-    ThreadScheduler scheduler = BrokenInvariants.scheduler("side-flow", SIDE_FLOW_THREADS, halting);
+    PoolSizes pools = account == null ? PoolSizes.ofThisMachine(regionCount) : PoolSizes.of(1);
+    ThreadScheduler scheduler = BrokenInvariants.scheduler("side-flow", pools.sideFlows(), halting);
     return new NodeBasics(
         configuration,
         identity,
@@ -96,7 +95,7 @@ record NodeBasics(
         random,
         scheduler,
         // An account's stores are on the heap.
-        account == null ? BrokenInvariants.scheduler("timer", 1, halting) : scheduler,
+        account == null ? BrokenInvariants.scheduler("timer", pools.timers(), halting) : scheduler,
         halting,
         new Capacities(serviceClock, configuration.capacity(), heap.samples()),
         new SplitHistory(clock),

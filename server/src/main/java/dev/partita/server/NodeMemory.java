@@ -148,7 +148,7 @@ record NodeMemory(long totalBytes, long heapBytes) {
   PeerConfiguration.Limits peerLimits(int regions) {
     PeerConfiguration.Limits limits = PeerConfiguration.Limits.DEFAULT;
     return new PeerConfiguration.Limits(
-        limits.eventLoops(),
+        PoolSizes.ofThisMachine(regions).peerLoops(),
         Math.clamp(heapBytes / 3 / regions, PEER_BYTES_MIN, PEER_BYTES_MAX),
         limits.askedBytesMax(),
         limits.pingInterval(),

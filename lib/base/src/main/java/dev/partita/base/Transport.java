@@ -28,6 +28,16 @@ public interface Transport {
   void send(NodeId to, Request request, ReplyCallback callback);
 
   /**
+   * As above, for one of several busy streams of requests, such as those of a replication group.
+   * Different streams may use different connections. The requests of one stream overtake each other
+   * no more than on a single connection: when it changes, or if their sizes differ widely.
+   */
+  @Internal
+  default void send(NodeId to, int stream, Request request, ReplyCallback callback) {
+    send(to, request, callback);
+  }
+
+  /**
    * Has {@code receiver} answer all requests of a kind that come from other nodes.
    *
    * @param kind from 0 to 65,535

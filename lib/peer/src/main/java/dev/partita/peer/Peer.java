@@ -5,6 +5,7 @@ import dev.partita.base.Transport.Reason;
 import dev.partita.base.Transport.Reply;
 import dev.partita.base.time.PeerClocks;
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,13 +38,21 @@ final class Peer {
   private final InetSocketAddress address;
   private final Surroundings here;
   private final EventLoop loop;
+
+  /** This one, unless it is a stripe. */
+  private final Peer first;
+
   private final Lane shortExchanges;
   private final Lane longExchanges;
+
+  /** Null if this is itself a stripe, which has one lane and leaves all reports to the first. */
+  private final @Nullable Stripes stripes;
+
   private final HandOver<PendingRequest> requests;
   private final ClockSkew skew = new ClockSkew();
 
-  /** Bytes of requests that have no reply yet. */
-  private final AtomicLong heldBytes = new AtomicLong();
+  /** Bytes of requests that have no reply yet, on all stripes. */
+  private final AtomicLong heldBytes;
 
   private volatile @Nullable Pong lastPong;
   private volatile boolean connected;
@@ -67,19 +76,40 @@ final class Peer {
    *
    * @param address its name is looked up at each attempt to connect
    */
-  Peer(NodeId node, InetSocketAddress address, Surroundings here, Sockets sockets, EventLoop loop) {
+  Peer(
+      NodeId node,
+      InetSocketAddress address,
+      Surroundings here,
+      Sockets sockets,
+      EventLoopGroup loops) {
+    this(node, address, here, sockets, loops, /* first= */ null);
+  }
+
+  private Peer(
+      NodeId node,
+      InetSocketAddress address,
+      Surroundings here,
+      Sockets sockets,
+      EventLoopGroup loops,
+      @Nullable Peer first) {
     this.node = node;
+    this.first = first == null ? this : first;
     this.address = address;
     this.here = here;
-    this.loop = loop;
+    this.loop = loops.next();
+    this.heldBytes = first == null ? new AtomicLong() : first.heldBytes;
     this.shortExchanges =
         new Lane(this, here, sockets, here.configuration().limits().askedBytesMax() / 8);
-    this.longExchanges = new Lane(this, here, sockets, 0);
+    this.longExchanges = first == null ? new Lane(this, here, sockets, 0) : shortExchanges;
+    this.stripes =
+        first == null
+            ? new Stripes(() -> new Peer(node, address, here, sockets, loops, this))
+            : null;
     this.requests = new HandOver<>(loop, this::take, this::write);
   }
 
   private List<Lane> lanes() {
-    return List.of(shortExchanges, longExchanges);
+    return stripes == null ? List.of(shortExchanges) : List.of(shortExchanges, longExchanges);
   }
 
   NodeId node() {
@@ -119,11 +149,26 @@ final class Peer {
   /** Replaces the connections by new ones, and uses the old ones until then. Any thread. */
   void renew() {
     execute(() -> lanes().forEach(Lane::renew));
+    if (stripes != null) {
+      stripes.each(Peer::renew);
+    }
   }
 
   /** The node has been heard: if there is no connection to it, now is the time. Any thread. */
   void retryNow() {
     execute(() -> lanes().forEach(Lane::retryNow));
+    if (stripes != null) {
+      stripes.each(Peer::retryNow);
+    }
+  }
+
+  /**
+   * Sends a request of a stream, if it is short on one of {@code count} connections. Any thread.
+   */
+  void ask(PendingRequest request, int stream, int count) {
+    boolean isStriped = count > 1 && connected && request.askedBytes() < LONG_EXCHANGE_BYTES_MIN;
+    Peer stripe = isStriped && stripes != null ? stripes.find(stream, count) : null;
+    (stripe == null ? this : stripe).ask(request);
   }
 
   /** Sends a request. Any thread. */
@@ -181,7 +226,7 @@ final class Peer {
   void finished(PendingRequest request, Reply reply) {
     giveBack(request);
     if (reply instanceof Reply.Answer(byte[] body)) {
-      responded();
+      first.responded();
       here.countReceived(request.request().kind(), body);
     }
     try {
@@ -211,7 +256,9 @@ final class Peer {
   }
 
   void connected() {
-    if (shortExchanges.isOpen() && longExchanges.isOpen()) {
+    if (stripes == null) {
+      connected = true;
+    } else if (shortExchanges.isOpen() && longExchanges.isOpen()) {
       connected = true;
       renewalFailure = null;
       absentSinceNanos = 0;
@@ -228,7 +275,9 @@ final class Peer {
     connected = false;
     lastFailure = why;
     renewalFailure = null;
-    if (!here.connections().isClosing() && isNews(why)) {
+    if (stripes == null) {
+      LOGGER.debug("Lost an additional connection to {}: {}", subject(), why);
+    } else if (!here.connections().isClosing() && isNews(why)) {
       here.notices().say(subject(), ": failed to connect: " + why);
     }
   }
@@ -288,7 +337,7 @@ final class Peer {
     skew.add(sentNanos, nowNanos, wallMillis, ownMillis);
     ClockSkew.Estimate best = skew.best();
     boolean isOff = Math.abs(best.aheadMillis()) - best.errorMillis() > CLOCK_OFF_MILLIS;
-    if (isOff && !clockIsOff) {
+    if (isOff && !clockIsOff && stripes != null) {
       String direction = best.aheadMillis() > 0 ? " ahead of" : " behind";
       long millis = Math.abs(best.aheadMillis());
       here.notices()
@@ -322,5 +371,8 @@ final class Peer {
   /** Takes no more requests, finishes what was sent, and disconnects. */
   void close() {
     execute(() -> lanes().forEach(Lane::close));
+    if (stripes != null) {
+      stripes.close();
+    }
   }
 }

@@ -59,6 +59,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final Map<Integer, Receiver> receivers;
   private @Nullable Channel listener;
   private volatile @Nullable String reloadFailure;
+  private volatile @Nullable Thread reloading;
   private volatile boolean closed;
 
   /** Confined to the ticks. */
@@ -186,7 +187,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     }
     listener = bound.channel();
     here.scheduler().schedule(this::tick, pingMillis());
-    here.scheduler().execute(this::reload);
+    startReload();
     return (InetSocketAddress) bound.channel().localAddress();
   }
 
@@ -219,9 +220,17 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     if (!closed) {
       here.connections().each(Connection::tick);
       if (++ticks % PINGS_PER_RELOAD == 0) {
-        here.scheduler().execute(this::reload);
+        startReload();
       }
       here.scheduler().schedule(this::tick, pingMillis());
+    }
+  }
+
+  /** Reads files, for which the timers must not wait. */
+  private void startReload() {
+    Thread last = reloading;
+    if (sockets.tls() != null && (last == null || !last.isAlive())) {
+      reloading = Thread.ofVirtual().name("partita-peer-certificates").start(this::reload);
     }
   }
 
@@ -273,7 +282,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     if (node.equals(configuration.node())) {
       throw new IllegalArgumentException("A node does not connect to itself: " + node);
     }
-    Peer peer = new Peer(node, address, here, sockets, loops.next());
+    Peer peer = new Peer(node, address, here, sockets, loops);
     Peer before = peers.put(node, peer);
     if (before != null) {
       before.close();
@@ -424,12 +433,28 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   @Override
   public void send(NodeId to, Request request, ReplyCallback callback) {
+    send(to, /* stream= */ 0, /* connections= */ 1, request, callback);
+  }
+
+  /** With as many peers as event loops, one connection to each keeps all loops busy. */
+  @Internal
+  @Override
+  public void send(NodeId to, int stream, Request request, ReplyCallback callback) {
+    int connections = Math.ceilDiv(configuration.limits().eventLoops(), Math.max(2, peers.size()));
+    send(to, stream, connections, request, callback);
+  }
+
+  private void send(
+      NodeId to, int stream, int connections, Request request, ReplyCallback callback) {
     Peer peer = peers.get(to);
     if (peer == null || closed) {
       Reply reply = new Reply.NotReached(closed ? Reason.CLOSED : Reason.UNKNOWN_NODE);
       here.scheduler().execute(() -> callback.replied(reply));
     } else {
-      peer.ask(new PendingRequest(request, callback, here.clock().monotonicNanos()));
+      peer.ask(
+          new PendingRequest(request, callback, here.clock().monotonicNanos()),
+          stream,
+          connections);
     }
   }
 

@@ -12,8 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * command is carried out once, whatever a network does.
  */
 final class CommandNumbers {
-  /** Commands that are overtaken by so many others count as repeated: they are lost. */
-  static final int WINDOW = 1 << 16;
+  /**
+   * Commands that are overtaken by so many others count as repeated: they are lost. A large node
+   * sends this many in about a second, while one of its connections may stall.
+   */
+  static final int WINDOW = 1 << 19;
 
   /** A node that starts again begins a new series; late commands may be of an older one. */
   private static final int SERIES_MAX = 4;

@@ -1,6 +1,7 @@
 package dev.partita.engine.cluster;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,19 +52,27 @@ public final class RecentWrites implements Transport {
 
   @Override
   public void send(NodeId to, Transport.Request request, Transport.ReplyCallback callback) {
+    transport.send(to, request, noting(request, callback));
+  }
+
+  @Internal
+  @Override
+  public void send(
+      NodeId to, int stream, Transport.Request request, Transport.ReplyCallback callback) {
+    transport.send(to, stream, request, noting(request, callback));
+  }
+
+  private Transport.ReplyCallback noting(
+      Transport.Request request, Transport.ReplyCallback callback) {
     if (request.kind() != PeerMessage.COMMAND.kind()) {
-      transport.send(to, request, callback);
-      return;
+      return callback;
     }
-    transport.send(
-        to,
-        request,
-        reply -> {
-          if (reply instanceof Transport.Reply.Answer) {
-            writtenAtNanos = clock.monotonicNanos();
-          }
-          callback.replied(reply);
-        });
+    return reply -> {
+      if (reply instanceof Transport.Reply.Answer) {
+        writtenAtNanos = clock.monotonicNanos();
+      }
+      callback.replied(reply);
+    };
   }
 
   @Override

@@ -173,7 +173,7 @@ final class RemoteGroup implements Group {
             body,
             Math.min(room, OutcomeFormat.bytesMax(command)),
             timeoutMillis);
-    transport.send(node, request, reply -> tell(command, outcome(node, reply)));
+    transport.send(node, id.value(), request, reply -> tell(command, outcome(node, reply)));
   }
 
   private Outcome outcome(NodeId node, Reply reply) {
@@ -361,6 +361,7 @@ final class RemoteGroup implements Group {
       CompletableFuture<T> result) {
     transport.send(
         target.node,
+        id.value(),
         new Request(target.message.kind(), body, answerBytesMax, timeoutMillis),
         reply -> {
           switch (answer(target, reply, found)) {

@@ -13,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -64,9 +65,16 @@ final class DirectAppends implements DirectLink {
         .transport()
         .send(
             new NodeId(Member.nodeId(follower)),
+            stream(request),
             new Transport.Request(
                 channel.kind(), request.toByteArray(), REPLY_BYTES_MAX, timeoutMillis),
             reply -> callback.accept(decode(reply)));
+  }
+
+  /** The appends of a group stay in order on one connection. A Raft id ends in the group's id. */
+  private static int stream(AppendEntriesRequestProto request) {
+    ByteString group = request.getServerRequest().getRaftGroupId().getId();
+    return group.byteAt(group.size() - 1);
   }
 
   private static @Nullable AppendEntriesReplyProto decode(Transport.Reply reply) {
