@@ -111,7 +111,8 @@ public final class RocksDbStore implements WritableStore {
         new SmallFiles(
             directory, database, families, leases, deletedRanges, options.targetFileBytes());
     this.upkeep = memory.upkeep().add(database, families, options.deletion, leases, clock);
-    this.pressure = new WritePressure(database, families, leases, uncompacted, memory);
+    this.pressure =
+        new WritePressure(database, families, leases, uncompacted, memory, options.bufferBytes());
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.

@@ -1,5 +1,6 @@
 package dev.partita.storage.rocksdb;
 
+import dev.partita.storage.Durability;
 import dev.partita.storage.cache.ReadCache;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
@@ -34,6 +35,8 @@ public final class SharedMemory implements AutoCloseable {
   private static final long FAMILY_BUFFER_BYTES_MAX = 32L << 20;
 
   private static final long FAMILY_BUFFER_BYTES_MIN = 4L << 20;
+  private static final int LARGE_BUFFER_SHARE = 8;
+  private static final long LARGE_BUFFER_BYTES_MAX = 128L << 20;
 
   private final long bytesMax;
   private final long writeBufferBytes;
@@ -94,6 +97,17 @@ public final class SharedMemory implements AutoCloseable {
    */
   long familyBufferBytes() {
     return Math.clamp(writeBufferBytes / 2, FAMILY_BUFFER_BYTES_MIN, FAMILY_BUFFER_BYTES_MAX);
+  }
+
+  /**
+   * The same for a store of this durability. Without a write-ahead log to replay, a large node
+   * flushes larger files, which compactions rewrite less often.
+   */
+  long familyBufferBytes(Durability durability) {
+    return durability == Durability.LOGGED
+        ? Math.clamp(
+            writeBufferBytes / LARGE_BUFFER_SHARE, familyBufferBytes(), LARGE_BUFFER_BYTES_MAX)
+        : familyBufferBytes();
   }
 
   /** Bytes used in the block cache, including the write buffers and the read cache. */

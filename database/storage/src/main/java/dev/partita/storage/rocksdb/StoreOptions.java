@@ -115,7 +115,7 @@ final class StoreOptions implements AutoCloseable {
         .setKeepLogFileNum(INFO_LOGS_KEPT);
     boolean isPartitioned = format >= PARTITIONED_FORMAT;
     family
-        .setWriteBufferSize(memory.familyBufferBytes())
+        .setWriteBufferSize(memory.familyBufferBytes(durability))
         .setArenaBlockSize(ARENA_BLOCK_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setTableFormatConfig(tableFormat(memory, isPartitioned));
@@ -161,6 +161,11 @@ final class StoreOptions implements AutoCloseable {
           .setTargetFileSizeBase(baseLevelBytes / FILES_PER_BASE_LEVEL)
           .setTargetFileSizeMultiplier(2);
     }
+  }
+
+  /** How much one column family may write before it is flushed. */
+  long bufferBytes() {
+    return family.writeBufferSize();
   }
 
   /** The smallest size at which a compaction ends a file. */

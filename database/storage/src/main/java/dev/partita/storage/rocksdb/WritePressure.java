@@ -28,6 +28,7 @@ final class WritePressure {
   private final ColumnFamilyHandle[] families;
   private final Leases leases;
   private final SharedMemory memory;
+  private final long bufferBytes;
   private final UncompactedFamilies uncompacted;
 
   WritePressure(
@@ -35,7 +36,9 @@ final class WritePressure {
       ColumnFamilyHandle[] families,
       Leases leases,
       UncompactedFamilies uncompacted,
-      SharedMemory memory) {
+      SharedMemory memory,
+      long bufferBytes) {
+    this.bufferBytes = bufferBytes;
     this.memory = memory;
     this.database = database;
     this.families = families;
@@ -94,9 +97,9 @@ final class WritePressure {
     long unflushed =
         database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables") + IN_FLIGHT_BYTES;
     // Each leaves a margin for the writes of clients.
-    return active >= memory.familyBufferBytes() / 2
+    return active >= bufferBytes / 2
         || active + memory.upkeep().bufferedBytesExcept(database) >= memory.writeBufferBytes() / 3
-        || unflushed >= StoreOptions.WRITE_AHEAD_LOG_BYTES_MAX / 4 * 3;
+        || unflushed >= Math.max(StoreOptions.WRITE_AHEAD_LOG_BYTES_MAX, 2 * bufferBytes) / 4 * 3;
   }
 
   private boolean isCompactionBehind() throws RocksDBException {

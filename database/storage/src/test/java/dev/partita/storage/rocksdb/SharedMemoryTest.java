@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Formats;
 import dev.partita.storage.CachedRead;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Durability;
@@ -19,6 +20,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SharedMemoryTest {
   private static final WriteSet NOTHING = new WriteSet();
@@ -39,6 +42,18 @@ class SharedMemoryTest {
       }
     }
     assertTrue(most <= 10 << 20, "write buffers took " + most);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16,LOGGED,8", "256,LOGGED,32", "512,LOGGED,64", "2048,LOGGED,128", "2048,SYNC,32"})
+  void onlyReplicasOnLargeNodesGetLargerWriteBuffers(
+      long nodeMebibytes, Durability durability, long expected) {
+    try (SharedMemory memory = new SharedMemory(8 << 20, nodeMebibytes << 20);
+        StoreOptions options =
+            new StoreOptions(directory, durability, memory, -1, Formats.CURRENT.newest())) {
+      assertEquals(expected, options.bufferBytes() >> 20);
+      assertTrue(options.targetFileBytes() <= 64 << 20, "data files keep their size");
+    }
   }
 
   /** Long keys and one item per block make an index of 2 MB, an eighth of the cache. */

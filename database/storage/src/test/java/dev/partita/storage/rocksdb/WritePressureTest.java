@@ -39,7 +39,8 @@ class WritePressureTest {
       ColumnFamilyHandle items = families[ColumnFamily.ITEMS.id()];
       UncompactedFamilies none = new UncompactedFamilies(directory, database, families, null);
       WritePressure pressure =
-          new WritePressure(database, families, new Leases("test"), none, memory);
+          new WritePressure(
+              database, families, new Leases("test"), none, memory, memory.familyBufferBytes());
 
       database.abortAllCompactions();
       for (int file = 0; file < WritePressure.LEVEL_0_FILES_HIGH; file++) {
@@ -60,7 +61,8 @@ class WritePressureTest {
       assertFalse(pressure.isHigh(false));
       try (SharedMemory large = new SharedMemory(8 << 20, 20 << 20)) {
         WritePressure withRoom =
-            new WritePressure(database, families, new Leases("test"), none, large);
+            new WritePressure(
+                database, families, new Leases("test"), none, large, large.familyBufferBytes());
         assertFalse(withRoom.isHigh(true));
         database.put(items, new byte[1], new byte[1 << 20]);
         assertTrue(withRoom.isHigh(true));
@@ -86,7 +88,8 @@ class WritePressureTest {
       ColumnFamilyHandle items = families[ColumnFamily.ITEMS.id()];
       UncompactedFamilies none = new UncompactedFamilies(directory, database, families, null);
       WritePressure pressure =
-          new WritePressure(database, families, new Leases("test"), none, memory);
+          new WritePressure(
+              database, families, new Leases("test"), none, memory, memory.familyBufferBytes());
       database.pauseBackgroundWork();
       database.put(items, options.write, new byte[1], new byte[flushingMebibytes << 20]);
       database.flush(flush, items);
