@@ -31,7 +31,6 @@ choose_collector() {
       return 0
       ;;
   esac
-  is_cluster_node || return 0
   # Of a heap that the user sets in another way than in M or G, the size is unknown: 0.
   mebibytes=0
   for option in $heap_option ${PARTITA_JAVA_OPTIONS:-}; do
@@ -39,6 +38,13 @@ choose_collector() {
       -Xmx*) read_size "${option#-Xmx}" ;;
     esac
   done
+  if ! is_cluster_node; then
+    # A large machine serves many requests during a pause, and has processors to spare for G1.
+    if [ "$mebibytes" -ge 2048 ] && [ "$(count_processors)" -ge 16 ]; then
+      collector_option=-XX:+UseG1GC
+    fi
+    return 0
+  fi
   # With few processors G1's threads compete with requests, so the serial collector keeps larger heaps.
   if [ "$mebibytes" -eq 0 ] || [ "$mebibytes" -gt 384 ] ||
     { [ "$mebibytes" -gt 192 ] && [ "$(count_processors)" -ge 4 ]; }; then

@@ -195,11 +195,18 @@ class LauncherTest {
     "'#cluster: shop',UTF-8,Serial",
     "data: /srv/cluster,UTF-8,Serial"
   })
-  void onlyAClusterNodeLeavesTheSerialCollector(String line, Charset charset, String name)
-      throws Exception {
+  void withEightProcessorsOnlyAClusterNodeLeavesTheSerialCollector(
+      String line, Charset charset, String name) throws Exception {
     Path file = Files.writeString(directory.resolve("conf"), line, charset);
     assertEquals(
         "-XX:+Use" + name + "GC", collector(8, Map.of(), "--config=" + file, "--memory=16G"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16G,15,Serial", "5G,64,Serial", "6G,16,G1"})
+  void aSingleServerGetsG1OnlyOnALargeMachine(String memory, int processors, String name)
+      throws Exception {
+    assertEquals("-XX:+Use" + name + "GC", collector(processors, Map.of(), "--memory", memory));
   }
 
   @Test
@@ -212,7 +219,7 @@ class LauncherTest {
   @ParameterizedTest
   @CsvSource({
     "256M,'','',-XX:NewSize=32m",
-    "16G,'','',-XX:NewSize=128m",
+    "4G,'','',-XX:NewSize=128m",
     "256M,shop,'',-XX:NewSize=32m",
     "512M,shop,'',-XX:NewSize=40m",
     "16G,shop,'',''",
