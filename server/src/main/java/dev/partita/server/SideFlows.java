@@ -98,7 +98,8 @@ record SideFlows(
             groups.groups(),
             basics.serviceClock(),
             scheduler,
-            ExpirySettings.DEFAULT.withPollInterval(configuration.expiryPollInterval()));
+            ExpirySettings.DEFAULT.withPollInterval(configuration.expiryPollInterval()),
+            /* catchesUp= */ true);
     expirySweeper.start();
     PartitionSplitter splitter = startSplits(basics, groups, controlPlane, network);
     return new SideFlows(

@@ -42,14 +42,12 @@ final class ExpiryPages {
 
   private final RequestRouter router;
   private final Clock serviceClock;
-  private final int pageItems;
   private final Map<Integer, LongAdder> deletedByTable = new ConcurrentHashMap<>();
   private final LongAdder deleted = new LongAdder();
 
-  ExpiryPages(RequestRouter router, Clock serviceClock, int pageItems) {
+  ExpiryPages(RequestRouter router, Clock serviceClock) {
     this.router = router;
     this.serviceClock = serviceClock;
-    this.pageItems = pageItems;
   }
 
   /**
@@ -90,6 +88,7 @@ final class ExpiryPages {
       Group group,
       PartitionId partition,
       long firstSecond,
+      int pageItems,
       Consumer<Page> done) {
     if (attribute(table) == null) {
       done.accept(new Page(0, true, ExpiryCursor.END));
@@ -106,26 +105,27 @@ final class ExpiryPages {
     CompletableFuture<ExpiryCursor.Page> read =
         group.readExpiring(partition, first, now, pageItems);
     if (read.isDone()) {
-      delete(table, now, read.resultNow(), done);
+      delete(table, now, read.resultNow(), pageItems, done);
       return;
     }
     var _ =
         read.whenComplete((due, failure) -> {
           if (failure == null) {
-            delete(table, now, due, done);
+            delete(table, now, due, pageItems, done);
           } else {
             done.accept(new Page(0, true, first));
           }
         });
   }
 
-  private void delete(TableDescriptor table, long now, ExpiryCursor.Page due, Consumer<Page> done) {
+  private void delete(
+      TableDescriptor table, long now, ExpiryCursor.Page due, int pageItems, Consumer<Page> done) {
     boolean isLast = due.nextSecond() > now;
     if (due.items().isEmpty()) {
       done.accept(new Page(0, isLast, due.nextSecond()));
       return;
     }
-    Answers answers = new Answers(table, due, isLast, done);
+    Answers answers = new Answers(table, due, pageItems, isLast, done);
     for (ExpiringItem item : due.items()) {
       router.write(
           table,
@@ -158,13 +158,20 @@ final class ExpiryPages {
   private final class Answers implements Consumer<Outcome> {
     private final TableDescriptor table;
     private final ExpiryCursor.Page due;
+    private final int pageItems;
     private final boolean isLast;
     private final Consumer<Page> done;
     private final AtomicInteger waiting;
     private final AtomicInteger deletedItems = new AtomicInteger();
     private final AtomicInteger refused = new AtomicInteger();
 
-    Answers(TableDescriptor table, ExpiryCursor.Page due, boolean isLast, Consumer<Page> done) {
+    Answers(
+        TableDescriptor table,
+        ExpiryCursor.Page due,
+        int pageItems,
+        boolean isLast,
+        Consumer<Page> done) {
+      this.pageItems = pageItems;
       this.table = table;
       this.due = due;
       this.isLast = isLast;

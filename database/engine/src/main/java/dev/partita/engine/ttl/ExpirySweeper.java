@@ -1,6 +1,7 @@
 package dev.partita.engine.ttl;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ReplicationGroup;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 /** Deletes items within seconds of their expiry, separately in each replication group. */
 public final class ExpirySweeper {
   private final ExpiryPages pages;
+  private final int pageItems;
   private final Groups groups;
   private final LeaderTask<ReplicationGroup> sweep;
   private final Scheduler scheduler;
@@ -33,7 +35,26 @@ public final class ExpirySweeper {
       Clock serviceClock,
       Scheduler scheduler,
       ExpirySettings settings) {
-    this.pages = new ExpiryPages(router, serviceClock, settings.pageItems());
+    this(catalog, router, groups, serviceClock, scheduler, settings, /* catchesUp= */ false);
+  }
+
+  /**
+   * As above.
+   *
+   * @param catchesUp whether a sweep that falls behind exceeds the page size and rate of {@code
+   *     settings}
+   */
+  @Internal
+  public ExpirySweeper(
+      TableCatalog catalog,
+      RequestRouter router,
+      Groups groups,
+      Clock serviceClock,
+      Scheduler scheduler,
+      ExpirySettings settings,
+      boolean catchesUp) {
+    this.pages = new ExpiryPages(router, serviceClock);
+    this.pageItems = settings.pageItems();
     this.groups = groups;
     this.scheduler = scheduler;
     this.sweep =
@@ -41,7 +62,14 @@ public final class ExpirySweeper {
             "item expiry",
             scheduler,
             (group, context) ->
-                new GroupSweep(group, catalog, pages, serviceClock, context, settings));
+                new GroupSweep(
+                    group,
+                    catalog,
+                    pages,
+                    serviceClock,
+                    context,
+                    settings,
+                    catchesUp ? new CatchUp() : null));
   }
 
   /** Starts on the leader of each group; ends with the scheduler. */
@@ -78,6 +106,7 @@ public final class ExpirySweeper {
           groups.find(placement.group()),
           placement.partition(),
           firstSecond,
+          pageItems,
           page -> {
             if (page.isLast()) {
               rest.remove();

@@ -39,6 +39,9 @@ final class GroupSweep implements Task {
   private final TaskContext context;
   private final ExpirySettings settings;
 
+  /** Null if the rate of the settings is a hard limit. */
+  private final @Nullable CatchUp catchUp;
+
   /**
    * When the next item of each partition expires, by the service clock, or an earlier time. Only
    * steps use this and the fields below.
@@ -71,7 +74,9 @@ final class GroupSweep implements Task {
       ExpiryPages pages,
       Clock clock,
       TaskContext context,
-      ExpirySettings settings) {
+      ExpirySettings settings,
+      @Nullable CatchUp catchUp) {
+    this.catchUp = catchUp;
     this.group = group;
     this.catalog = catalog;
     this.pages = pages;
@@ -95,8 +100,15 @@ final class GroupSweep implements Task {
         return TimeUnit.NANOSECONDS.toMillis(idle) + 1;
       }
       CompletableFuture<ExpiryPages.Page> deleted = new CompletableFuture<>();
-      pages.delete(turn.table, group, turn.partition, turn.firstSecond, deleted::complete);
-      return context.await(deleted, page -> endTurn(turn, page));
+      int speed = catchUp == null ? 1 : catchUp.speed(turn.partition);
+      pages.delete(
+          turn.table,
+          group,
+          turn.partition,
+          turn.firstSecond,
+          speed * settings.pageItems(),
+          deleted::complete);
+      return context.await(deleted, page -> endTurn(turn, page, speed));
     } catch (DamagedFileException damage) {
       // Expired items of this partition stay; its turn comes again with the next poll.
       return 0;
@@ -114,6 +126,9 @@ final class GroupSweep implements Task {
     if (now < polledAt || now >= lookAtAllAt) {
       lookAtAllAt = now + LOOK_AT_ALL_MILLIS;
       agenda.clear();
+      if (catchUp != null) {
+        catchUp.forgetIf(partition -> group.descriptor(partition) == null);
+      }
       for (PartitionDescriptor partition : group.partitions()) {
         agenda.put(
             partition.id(), sweptBefore.getOrDefault(partition.id(), 0L) * MILLIS_PER_SECOND);
@@ -165,13 +180,19 @@ final class GroupSweep implements Task {
   }
 
   /** Returns the pause that limits the rate of deletions. */
-  private long endTurn(Turn turn, ExpiryPages.Page page) {
+  private long endTurn(Turn turn, ExpiryPages.Page page, int speed) {
     sweptBefore.put(turn.partition, Math.min(page.nextSecond(), polledAt / MILLIS_PER_SECOND));
     if (!page.isLast()) {
       putInLine(turn.table.tableId(), turn.partition, page.nextSecond());
     } else {
       agenda.putNoLater(turn.partition, page.nextAt());
     }
-    return page.deletedItems() * MILLIS_PER_SECOND / settings.itemsPerSecondMax();
+    if (catchUp != null) {
+      catchUp.swept(turn.partition, page.nextAt(), clock.expiryMillis());
+    }
+    // A page grows with the speed; its pause shrinks with it, and ends at full speed.
+    return speed == CatchUp.SPEED_MAX
+        ? 0
+        : page.deletedItems() * MILLIS_PER_SECOND / settings.itemsPerSecondMax() / speed / speed;
   }
 }

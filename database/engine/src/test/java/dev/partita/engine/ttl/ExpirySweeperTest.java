@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExpirySweeperTest {
   private static final long NOW = SettableClock.START / 1000;
@@ -317,6 +319,51 @@ class ExpirySweeperTest {
     assertTrue(deleted > 300 && deleted <= 420, "deleted " + deleted);
     node.scheduler.advance(Duration.ofMinutes(1));
     assertEquals(1_000, sweeper.deletedItems(large));
+  }
+
+  /** Scaled down: the usual rate is 10 items a second, and clients write 200. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void expiryKeepsUpWithWritesOnlyIfItMayCatchUp(boolean catchesUp) {
+    MemoryNode single = new MemoryNode(1);
+    TableDescriptor table = single.create("abc", 2, expiring());
+    ExpirySweeper sweeper = slowSweeper(single, catchesUp);
+    int written = 0;
+    for (int second = 0; second < 60; second++) {
+      for (int each = 0; each < 200; each++) {
+        single.putItem(table, item("key" + written++, number(String.valueOf(NOW + second))));
+      }
+      single.scheduler.advance(Duration.ofSeconds(1));
+    }
+    long left = written - sweeper.deletedItems();
+    assertEquals(catchesUp, left <= 20 * 200, left + " items are left");
+  }
+
+  @Test
+  void anOldBacklogThatShrinksKeepsTheUsualRate() {
+    MemoryNode single = new MemoryNode(1);
+    TableDescriptor table = single.create("abc", 1, expiring());
+    for (int key = 0; key < 1_000; key++) {
+      single.putItem(table, item("key" + key, number(String.valueOf(NOW - 86_400 + key))));
+    }
+    ExpirySweeper sweeper = slowSweeper(single, /* catchesUp= */ true);
+    single.scheduler.advance(Duration.ofSeconds(60));
+    assertEquals(600.0, (double) sweeper.deletedItems(), 10.0);
+  }
+
+  private static ExpirySweeper slowSweeper(MemoryNode node, boolean catchesUp) {
+    ExpirySettings settings = new ExpirySettings(Duration.ofSeconds(1), 5, 10);
+    ExpirySweeper sweeper =
+        new ExpirySweeper(
+            node.catalog(),
+            node.router(),
+            node.groups(),
+            node.serviceClock,
+            node.scheduler,
+            settings,
+            catchesUp);
+    sweeper.start();
+    return sweeper;
   }
 
   @Test
