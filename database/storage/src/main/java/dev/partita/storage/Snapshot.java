@@ -1,10 +1,18 @@
 package dev.partita.storage;
 
+import dev.partita.base.Internal;
+
 /**
  * The state of a store at one moment, over all its families. The store cannot close or compact away
  * what a snapshot sees, so close it soon.
  */
 public interface Snapshot extends StoreReader, AutoCloseable {
+
+  /** A cursor to the end of a family, whose reads evict nothing from the block cache. */
+  @Internal
+  default Cursor uncachedCursor(ColumnFamily family, byte[] startInclusive) {
+    return cursor(family, startInclusive, new byte[0], Direction.FORWARD);
+  }
 
   /** Closing twice has no effect. */
   @Override

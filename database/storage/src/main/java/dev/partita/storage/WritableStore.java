@@ -1,5 +1,6 @@
 package dev.partita.storage;
 
+import dev.partita.base.Internal;
 import java.util.function.LongConsumer;
 
 /** The write access to a store. Only the replication log of its group may use it. */
@@ -35,5 +36,21 @@ public interface WritableStore extends KeyValueStore {
         progress.accept(cursor.value().length);
       }
     }
+  }
+
+  /** Receives each verified data file; may wait, or throw to cancel. */
+  @Internal
+  @FunctionalInterface
+  interface FileProgress {
+    void verified(long fileNumber, long bytes);
+  }
+
+  /**
+   * Resumes {@link #verify(LongConsumer)}: verifies the data files with greater numbers, in
+   * ascending order. A store without files verifies everything, and reports the number 0.
+   */
+  @Internal
+  default void verifyAfter(long fileNumber, FileProgress progress) {
+    verify(bytes -> progress.verified(0, bytes));
   }
 }

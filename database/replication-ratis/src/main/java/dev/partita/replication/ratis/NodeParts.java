@@ -25,8 +25,8 @@ import org.apache.ratis.protocol.RaftGroupId;
  * @param properties Ratis's options, for what asks other nodes
  * @param parameters the certificates
  * @param copySlots how many stores are copied at once
- * @param comparisonSlots how many scheduled comparisons of replicas this node coordinates at once
  * @param rounds limits the concurrent rounds of the groups that this node leads
+ * @param comparisonTurns of the scheduled comparisons that this node coordinates
  * @param scheduler runs steps that never wait for long
  * @param background runs what waits for the disk briefly
  * @param flushing runs what waits for the flush of a store, which can take minutes in a stall
@@ -41,8 +41,9 @@ record NodeParts(
     RaftProperties properties,
     Parameters parameters,
     Semaphore copySlots,
-    Semaphore comparisonSlots,
     RoundLimit rounds,
+    ComparisonTurns comparisonTurns,
+    CheckPace checkPace,
     DiskSpace diskSpace,
     FullDisks fullDisks,
     Clock clock,

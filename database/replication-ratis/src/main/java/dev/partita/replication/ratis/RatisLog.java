@@ -334,11 +334,11 @@ public final class RatisLog implements ReplicationLog {
 
   /** Verifies all files now. Returns the damage found, whose repair has started; null if none. */
   public @Nullable String scrub() {
-    return scrub.run(_ -> {});
+    return scrub.runNow();
   }
 
-  void scrubIfDue() {
-    scrub.runIfDue();
+  Scrub scrubber() {
+    return scrub;
   }
 
   /** The current state of this replica. Does not block. */

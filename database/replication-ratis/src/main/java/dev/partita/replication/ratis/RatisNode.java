@@ -119,9 +119,10 @@ public final class RatisNode implements AutoCloseable {
             properties,
             ServerProperties.parameters(settings.security()),
             new Semaphore(COPIES_MAX),
-            new Semaphore(1),
             new RoundLimit(
                 Runtime.getRuntime().availableProcessors(), pressure::isHigh, Clock.SYSTEM),
+            new ComparisonTurns(),
+            new CheckPace(Runtime.getRuntime().availableProcessors()),
             diskSpace,
             new FullDisks(settings.self(), diskSpace, peers),
             clock,
@@ -316,7 +317,7 @@ public final class RatisNode implements AutoCloseable {
   }
 
   private void scrub() {
-    groups.values().forEach(RatisLog::scrubIfDue);
+    Scrub.runNext(groups.values().stream().map(RatisLog::scrubber).toList());
     scrubbing.schedule(this::scrub, SCRUB_POLL_MILLIS);
   }
 
@@ -332,6 +333,7 @@ public final class RatisNode implements AutoCloseable {
     }
     Divergence.beforeRemoval(parts, groupId);
     RaftFiles.delete(parts.path("compared", groupId));
+    RaftFiles.delete(parts.path("scrubbed", groupId));
     // The log first: a store without a log is noticed.
     RaftFiles.delete(parts.logDirectory(groupId));
     parts.directory().removeGroup(groupId);

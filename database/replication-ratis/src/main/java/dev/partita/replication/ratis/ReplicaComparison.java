@@ -42,6 +42,9 @@ final class ReplicaComparison implements ComparisonService.Subject {
   private final AtomicBoolean isChecking = new AtomicBoolean();
   private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
 
+  /** Whether a difference is suspected, so that other groups should wait. */
+  private volatile boolean isRequested;
+
   /** Confined to the ticks. */
   private long checkedAtNanos;
 
@@ -148,8 +151,13 @@ final class ReplicaComparison implements ComparisonService.Subject {
       isMonitorOpen = hasFollowers;
       start(() -> check(members), this::endCheck);
     }
-    if (hasFollowers && schedule.isDue(nowNanos) && node.comparisonSlots().tryAcquire()) {
-      start(() -> compare(members, nowNanos), node.comparisonSlots()::release);
+    ComparisonTurns turns = node.comparisonTurns();
+    long urgency = isRequested ? Long.MAX_VALUE : -progress.completedMillis();
+    if (!hasFollowers || !schedule.isDue(nowNanos)) {
+      turns.withdraw(groupId);
+    } else if (turns.tryTake(groupId, urgency, nowNanos)) {
+      isRequested = false;
+      start(() -> compare(members, nowNanos), turns::release);
     }
   }
 
@@ -162,6 +170,7 @@ final class ReplicaComparison implements ComparisonService.Subject {
   }
 
   void makeDue() {
+    isRequested = true;
     schedule.makeDue(node.clock().monotonicNanos());
   }
 
@@ -282,8 +291,14 @@ final class ReplicaComparison implements ComparisonService.Subject {
     schedule.completed(node.clock().monotonicNanos());
   }
 
+  @Override
+  public double scanSpeed() {
+    return node.checkPace().comparisonSpeed();
+  }
+
   /** Call it after the log is closed. */
   void close() {
+    node.comparisonTurns().withdraw(groupId);
     service.close();
     workers.forEach(Thread::interrupt);
     closeMonitor();

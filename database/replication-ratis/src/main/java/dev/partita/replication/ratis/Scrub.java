@@ -2,12 +2,15 @@ package dev.partita.replication.ratis;
 
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.storage.DamagedFileException;
+import dev.partita.storage.StorageException;
 import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.WritableStore.FileProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongConsumer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,15 +22,20 @@ final class Scrub {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrub.class);
   private static final Duration FIRST_AFTER = Duration.ofMinutes(1);
-  private static final Duration INTERVAL = Duration.ofHours(6);
-  private static final long BYTES_PER_SECOND = 32L << 20;
 
   private final NodeParts node;
   private final int groupId;
   private final Replica replica;
   private final RaftSeat seat;
   private final RatisLog log;
+  private final ScrubProgress progress;
   private volatile long dueNanos;
+
+  /** Whether a peer suspects damage: the next scrub goes first, and skips no file. */
+  private volatile boolean isRequested;
+
+  /** When the scheduled scrub began to read its current file. */
+  private long fileStartNanos;
 
   Scrub(NodeParts node, int groupId, Replica replica, RaftSeat seat, RatisLog log) {
     this.node = node;
@@ -35,6 +43,7 @@ final class Scrub {
     this.replica = replica;
     this.seat = seat;
     this.log = log;
+    this.progress = new ScrubProgress(node.path("scrubbed", groupId));
     this.dueNanos = node.clock().monotonicNanos() + FIRST_AFTER.toNanos();
   }
 
@@ -48,20 +57,53 @@ final class Scrub {
   }
 
   void makeDue() {
+    isRequested = true;
     dueNanos = node.clock().monotonicNanos();
   }
 
-  /** Runs a rate-limited scrub if one is due. */
-  void runIfDue() {
-    long now = node.clock().monotonicNanos();
-    if (now - dueNanos >= 0) {
-      dueNanos = now + INTERVAL.toNanos();
-      run(bytes -> LockSupport.parkNanos((long) (1e9 * bytes / BYTES_PER_SECOND)));
+  /** Of all replicas of a node, scrubs the due one that has waited longest, at a limited rate. */
+  static void runNext(List<Scrub> all) {
+    all.stream()
+        .filter(scrub -> scrub.node.clock().monotonicNanos() - scrub.dueNanos >= 0)
+        .min(
+            Comparator.comparing((Scrub scrub) -> !scrub.isRequested)
+                .thenComparingLong(scrub -> scrub.progress.completedMillis()))
+        .ifPresent(next -> next.resume(all.stream().mapToLong(Scrub::storedBytes).sum()));
+  }
+
+  private long storedBytes() {
+    try {
+      return replica.store().liveDataBytes();
+    } catch (StorageException closedOrDamaged) {
+      return 0;
     }
   }
 
+  private void resume(long nodeBytes) {
+    CheckPace pace = node.checkPace();
+    pace.setStoredBytes(nodeBytes);
+    fileStartNanos = node.clock().monotonicNanos();
+    dueNanos = fileStartNanos + pace.scrubInterval().toNanos();
+    Path store = log.repair().storeDirectory();
+    long lastFile = isRequested ? 0 : progress.lastFile(store);
+    isRequested = false;
+    run(
+        lastFile,
+        (number, bytes) -> {
+          progress.verified(store, number, bytes);
+          long readNanos = node.clock().monotonicNanos() - fileStartNanos;
+          LockSupport.parkNanos((long) (1e9 * bytes / pace.scrubBytesPerSecond()) - readNanos);
+          fileStartNanos = node.clock().monotonicNanos();
+        },
+        () -> progress.complete(node.clock().wallMillis()));
+  }
+
   /** Returns the damage that was found, whose repair has then started; null if there is none. */
-  @Nullable String run(LongConsumer pace) {
+  @Nullable String runNow() {
+    return run(/* lastFile= */ 0, (_, _) -> {}, () -> {});
+  }
+
+  private @Nullable String run(long lastFile, FileProgress pace, Runnable whenComplete) {
     Fault fault = log.repair().fault();
     Path store = log.repair().storeDirectory();
     try {
@@ -73,12 +115,15 @@ final class Scrub {
       }
       replica
           .store()
-          .verify(bytes -> {
-            if (log.isClosed()) {
-              throw new StoreClosedException("group " + groupId + " is closed");
-            }
-            pace.accept(bytes);
-          });
+          .verifyAfter(
+              lastFile,
+              (number, bytes) -> {
+                if (log.isClosed()) {
+                  throw new StoreClosedException("group " + groupId + " is closed");
+                }
+                pace.verified(number, bytes);
+              });
+      whenComplete.run();
       return null;
     } catch (StoreClosedException replaced) {
       return null;

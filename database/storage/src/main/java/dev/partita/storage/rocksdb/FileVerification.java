@@ -3,11 +3,13 @@ package dev.partita.storage.rocksdb;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StorageException;
+import dev.partita.storage.WritableStore.FileProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.LongConsumer;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDB;
@@ -27,19 +29,26 @@ final class FileVerification {
   }
 
   /** Holds no lease while {@code progress} runs, so a slow scrub does not delay closing. */
-  void run(LongConsumer progress) {
-    for (LiveFileMetaData file : leased(database::getLiveFilesMetaData)) {
+  void run(long afterNumber, FileProgress progress) {
+    NavigableMap<Long, LiveFileMetaData> files = new TreeMap<>();
+    leased(database::getLiveFilesMetaData).forEach(file -> files.put(numberOf(file), file));
+    for (LiveFileMetaData file : files.tailMap(afterNumber, /* inclusive= */ false).values()) {
       DamagedFileException damage = leased(() -> findDamage(file)).orElse(null);
       if (damage != null) {
         throw damage;
       }
-      progress.accept(file.size());
+      progress.verified(numberOf(file), file.size());
     }
     try {
       leased(this::checkManifest);
     } catch (StorageException perhapsBeingWritten) {
       leased(this::checkManifest);
     }
+  }
+
+  private static long numberOf(LiveFileMetaData file) {
+    String name = DamagedRanges.nameOf(file.fileName());
+    return Long.parseLong(name.substring(0, name.indexOf('.')));
   }
 
   private long checkManifest() {

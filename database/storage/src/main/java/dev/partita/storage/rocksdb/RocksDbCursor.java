@@ -40,10 +40,14 @@ final class RocksDbCursor implements Cursor {
   private boolean closed;
 
   /**
-   * Takes over {@code lease}, even if it throws.
+   * What a cursor reads.
    *
-   * @param view from {@link QueueHeads#view}, before the snapshot was taken
+   * @param snapshot null for the present state
+   * @param heads from {@link QueueHeads#view}, before the snapshot was taken
    */
+  record View(@Nullable Snapshot snapshot, long heads, boolean fillsCache) {}
+
+  /** Takes over {@code lease}, even if it throws. */
   RocksDbCursor(
       RocksDbStore store,
       RocksDB database,
@@ -52,8 +56,7 @@ final class RocksDbCursor implements Cursor {
       byte[] startInclusive,
       byte[] endExclusive,
       Direction direction,
-      @Nullable Snapshot snapshot,
-      long view,
+      View view,
       Leases leases,
       int lease) {
     this.store = store;
@@ -68,14 +71,17 @@ final class RocksDbCursor implements Cursor {
     if (endExclusive.length > 0) {
       options.setIterateUpperBound(upperBound);
     }
-    if (snapshot != null) {
-      options.setSnapshot(snapshot);
+    if (view.snapshot != null) {
+      options.setSnapshot(view.snapshot);
+    }
+    if (!view.fillsCache) {
+      options.setFillCache(false);
     }
     this.iterator = database.newIterator(handle, options);
     this.timedSteps = TombstoneRuns.watches(family) ? TIMED_STEPS : 0;
     try {
       switch (direction) {
-        case FORWARD -> beginForward(startInclusive, view);
+        case FORWARD -> beginForward(startInclusive, view.heads);
         case BACKWARD -> beginBackward(endExclusive);
       }
     } catch (RuntimeException e) {

@@ -63,9 +63,20 @@ final class RocksDbSnapshot implements Snapshot {
   @Override
   public Cursor cursor(
       ColumnFamily family, byte[] startInclusive, byte[] endExclusive, Direction direction) {
+    return cursor(family, startInclusive, endExclusive, direction, /* fillsCache= */ true);
+  }
+
+  @Override
+  public Cursor uncachedCursor(ColumnFamily family, byte[] startInclusive) {
+    return cursor(family, startInclusive, new byte[0], Direction.FORWARD, /* fillsCache= */ false);
+  }
+
+  private Cursor cursor(
+      ColumnFamily family, byte[] start, byte[] end, Direction direction, boolean fillsCache) {
     enter();
     try {
-      return store.cursor(family, startInclusive, endExclusive, direction, snapshot, view);
+      return store.cursor(
+          family, start, end, direction, new RocksDbCursor.View(snapshot, view, fillsCache));
     } finally {
       open.readLock().unlock();
     }

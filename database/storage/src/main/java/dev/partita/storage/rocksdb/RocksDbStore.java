@@ -17,6 +17,7 @@ import dev.partita.storage.StoreStatistics;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.cache.StoreCache;
+import dev.partita.storage.rocksdb.RocksDbCursor.View;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -274,30 +275,14 @@ public final class RocksDbStore implements WritableStore {
   @Override
   public Cursor cursor(
       ColumnFamily family, byte[] startInclusive, byte[] endExclusive, Direction direction) {
-    return cursor(family, startInclusive, endExclusive, direction, null, heads.view());
+    View present = new View(/* snapshot= */ null, heads.view(), /* fillsCache= */ true);
+    return cursor(family, startInclusive, endExclusive, direction, present);
   }
 
-  /** A cursor over {@code snapshot}, or over the present state if that is null. */
-  Cursor cursor(
-      ColumnFamily family,
-      byte[] startInclusive,
-      byte[] endExclusive,
-      Direction direction,
-      org.rocksdb.@Nullable Snapshot snapshot,
-      long view) {
+  Cursor cursor(ColumnFamily family, byte[] start, byte[] end, Direction direction, View view) {
     int lease = leases.enter();
     return new RocksDbCursor(
-        this,
-        database,
-        family,
-        families[family.id()],
-        startInclusive,
-        endExclusive,
-        direction,
-        snapshot,
-        view,
-        leases,
-        lease);
+        this, database, family, families[family.id()], start, end, direction, view, leases, lease);
   }
 
   @Internal
@@ -395,7 +380,13 @@ public final class RocksDbStore implements WritableStore {
 
   @Override
   public void verify(LongConsumer progress) {
-    new FileVerification(directory, database, leases, damagedRanges).run(progress);
+    verifyAfter(0, (_, bytes) -> progress.accept(bytes));
+  }
+
+  @Internal
+  @Override
+  public void verifyAfter(long fileNumber, FileProgress progress) {
+    new FileVerification(directory, database, leases, damagedRanges).run(fileNumber, progress);
   }
 
   @Internal

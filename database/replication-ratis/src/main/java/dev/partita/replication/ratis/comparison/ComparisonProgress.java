@@ -51,6 +51,11 @@ public final class ComparisonProgress {
     return Math.max(0, clock.wallMillis() - completedMillis);
   }
 
+  /** When the age was 0. */
+  public long completedMillis() {
+    return completedMillis;
+  }
+
   @Nullable Checkpoint checkpoint() {
     return checkpoint;
   }

@@ -51,6 +51,11 @@ public final class ComparisonService implements AutoCloseable {
 
     /** A comparison has covered all replicas. */
     void completed();
+
+    /** How many times faster than usual this node scans, because it stores much. */
+    default double scanSpeed() {
+      return 1;
+    }
   }
 
   private final Subject subject;
@@ -201,7 +206,7 @@ public final class ComparisonService implements AutoCloseable {
             ColumnFamily.valueOf(request.text(Protocol.FAMILY)),
             request.bytes(Protocol.KEY),
             request.integer(Protocol.BYTES, 0));
-    announced.putIfAbsent(marker, new RangeScan(range, clock));
+    announced.putIfAbsent(marker, new RangeScan(range, clock, subject.scanSpeed()));
   }
 
   private synchronized void collect(long marker, FieldWriter response) throws IOException {

@@ -3,7 +3,6 @@ package dev.partita.replication.ratis.comparison;
 import dev.partita.replication.PositionRecord;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Cursor;
-import dev.partita.storage.Direction;
 import dev.partita.storage.Snapshot;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -44,7 +43,7 @@ record RangeDigest(String digest, byte @Nullable [] next, long bytes, boolean is
     digest.update(header.putLong(0, PositionRecord.decode(position).batchNumber()).array());
     long bytes = 0;
     long paced = 0;
-    try (Cursor rows = snapshot.cursor(range.family, range.start, new byte[0], Direction.FORWARD)) {
+    try (Cursor rows = snapshot.uncachedCursor(range.family, range.start)) {
       for (; rows.isValid() && bytes < range.bytesMax; rows.next()) {
         byte[] key = rows.key();
         byte[] value = rows.value();

@@ -20,6 +20,7 @@ final class RangeScan {
 
   private final RangeDigest.Range range;
   private final Clock clock;
+  private final double speed;
 
   private @Nullable Snapshot snapshot;
   private @Nullable RangeDigest digest;
@@ -28,7 +29,9 @@ final class RangeScan {
   /** Confined to the scanning thread. */
   private long resumedAtNanos;
 
-  RangeScan(RangeDigest.Range range, Clock clock) {
+  /** {@code speed} divides the pauses. */
+  RangeScan(RangeDigest.Range range, Clock clock, double speed) {
+    this.speed = speed;
     this.range = range;
     this.clock = clock;
   }
@@ -63,9 +66,10 @@ final class RangeScan {
   private void pace(long bytes) {
     long busyNanos = clock.monotonicNanos() - resumedAtNanos;
     LockSupport.parkNanos(
-        Math.max(
-            bytes * 1_000_000_000 / BYTES_PER_SECOND - busyNanos,
-            Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * busyNanos)));
+        (long)
+            Math.max(
+                bytes * 1e9 / (speed * BYTES_PER_SECOND) - busyNanos,
+                Math.min(PAUSE_NANOS_MAX, PAUSE_FACTOR * busyNanos) / speed));
     resumedAtNanos = clock.monotonicNanos();
     synchronized (this) {
       if (failure != null) {

@@ -53,7 +53,7 @@ class RangeScanTest {
 
   private RangeScan start() {
     RangeScan scan =
-        new RangeScan(RangeDigest.Range.first(ColumnFamily.ITEMS, Long.MAX_VALUE), Clock.SYSTEM);
+        new RangeScan(RangeDigest.Range.first(ColumnFamily.ITEMS, Long.MAX_VALUE), Clock.SYSTEM, 1);
     scan.start(store, queued::add);
     return scan;
   }
@@ -90,6 +90,16 @@ class RangeScanTest {
     queued.forEach(Runnable::run);
 
     assertFalse(scan.digest().isReliable());
+  }
+
+  @Test
+  void aScanLeavesItsRowsOutOfTheBlockCache() throws IOException {
+    long before = memory.usedBytes();
+    RangeScan scan = start();
+    queued.forEach(Runnable::run);
+
+    assertTrue(scan.digest().bytes() > 1_000_000);
+    assertTrue(memory.usedBytes() - before < 100_000, "cached " + (memory.usedBytes() - before));
   }
 
   @Test
