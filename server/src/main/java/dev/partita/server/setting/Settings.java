@@ -302,6 +302,17 @@ public final class Settings {
               "write units per second of a partition, 1 to 1000; the read limit is three"
                   + " times that");
 
+  public static final Setting<Long> TABLE_LIMIT =
+      define(
+              "table-limit",
+              Parser.number(
+                  "[4-9][0-9]{4}|[1-9][0-9]{5,6}", "is not a number of units (40000 to 9999999)"),
+              "40000")
+          .option("UNITS", "Quota of read units, and of write units, of a table or index.")
+          .reference(
+              "raises the [quota](../use/capacity.md#changing-throughput) of a table or index; the"
+                  + " same on all nodes");
+
   public static final Setting<String> ALARM_WEBHOOK =
       define("alarm-webhook", Parser.TEXT, "")
           .combined()
