@@ -97,7 +97,11 @@ record NodeBasics(
         // An account's stores are on the heap.
         account == null ? BrokenInvariants.scheduler("timer", pools.timers(), halting) : scheduler,
         halting,
-        new Capacities(serviceClock, configuration.capacity(), heap.samples()),
+        new Capacities(
+            serviceClock,
+            configuration.capacity(),
+            heap.samples(),
+            configuration.get(Settings.TABLE_LIMIT)),
         new SplitHistory(clock),
         regionCount,
         heap,

@@ -215,7 +215,7 @@ public final class Engine implements Database {
         new DescribeContributorInsights(router, insights),
         new DescribeEndpoints(endpoint),
         new DescribeKinesisStreamingDestination(router),
-        new DescribeLimits(),
+        new DescribeLimits(capacities.tableUnitsMax()),
         new DescribeTable(router, descriptions),
         new DescribeTimeToLive(router),
         new ListContributorInsights(catalog, router, insights),

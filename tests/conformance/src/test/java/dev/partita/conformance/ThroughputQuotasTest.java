@@ -7,6 +7,7 @@ import dev.partita.testing.reference.Json;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,6 +50,22 @@ class ThroughputQuotasTest {
   @AfterEach
   void reset() {
     admin.reset();
+  }
+
+  @Test
+  void aSettingRaisesTheQuotas(@TempDir Path other) {
+    try (Server raised = Server.start(other, "--capacity=enforced", "--table-limit=50000")) {
+      assertEquals(50_000, raised.sdk().describeLimits().tableMaxWriteCapacityUnits());
+      assertEquals(100_000, raised.sdk().describeLimits().accountMaxReadCapacityUnits());
+      String above = raised.raw().post("CreateTable", create("above", units(50_001, 1))).text();
+      assertTrue(above.contains("Per table maximum: 50000."), above);
+      for (String name : List.of("first", "second")) {
+        assertEquals(
+            200, raised.raw().post("CreateTable", create(name, units(50_000, 1))).status());
+      }
+      String full = raised.raw().post("CreateTable", create("third", units(1, 1))).text();
+      assertTrue(full.contains("Limit: 100000."), full);
+    }
   }
 
   private static String units(long read, long write) {

@@ -28,6 +28,7 @@ public final class Capacities {
   private final Clock clock;
   private final Settings settings;
   private final SampleBudget samples;
+  private final long tableUnitsMax;
 
   /** By the id that names the table or global index in storage keys. */
   private final Map<Integer, ResourceMeter> resources = new ConcurrentHashMap<>();
@@ -84,14 +85,33 @@ public final class Capacities {
 
   /** As above, with a budget for access samples that other regions and accounts may share. */
   public Capacities(Clock clock, Settings settings, SampleBudget samples) {
+    this(clock, settings, samples, TABLE_UNITS_MAX);
+  }
+
+  /** As above, with another quota than {@link #TABLE_UNITS_MAX}. */
+  @Internal
+  public Capacities(Clock clock, Settings settings, SampleBudget samples, long tableUnitsMax) {
+    this.tableUnitsMax = tableUnitsMax;
     this.samples = samples;
     this.clock = clock;
     this.settings = settings;
   }
 
+  /** The quota of an account whose tables have the quota {@code tableUnitsMax}. */
+  @Internal
+  public static long accountUnitsMax(long tableUnitsMax) {
+    return ACCOUNT_UNITS_MAX / TABLE_UNITS_MAX * tableUnitsMax;
+  }
+
   /** What holds for all tables. */
   public Settings settings() {
     return settings;
+  }
+
+  /** The read units, and the write units, that a table or global index may have here. */
+  @Internal
+  public long tableUnitsMax() {
+    return tableUnitsMax;
   }
 
   /** The clock by which units accrue; tests may shift it. */

@@ -90,9 +90,9 @@ public final class TableLimits {
     }
   }
 
-  private static void allow(ResourceMeter meter, Access access, @Nullable Long bound, long now) {
+  private void allow(ResourceMeter meter, Access access, @Nullable Long bound, long now) {
     if (bound == null) {
-      meter.allow(access, Limit.ACCOUNT, Capacities.TABLE_UNITS_MAX, now);
+      meter.allow(access, Limit.ACCOUNT, (double) capacities.tableUnitsMax(), now);
     } else {
       meter.allow(access, Limit.MAX_ON_DEMAND, bound, now);
     }

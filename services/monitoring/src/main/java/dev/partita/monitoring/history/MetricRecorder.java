@@ -1,5 +1,6 @@
 package dev.partita.monitoring.history;
 
+import dev.partita.base.Internal;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.ResourceMeter;
@@ -267,7 +268,7 @@ public final class MetricRecorder {
     addProgress(points);
     if (!points.isEmpty()) {
       // What is set is kept with what happened: it changes seldom.
-      ThroughputSettings.ofAccount(catalog)
+      ThroughputSettings.ofAccount(catalog, tableUnitsMax())
           .forEach((metric, value) -> add(points, TableRequestPoints.ACCOUNT, metric, "", value));
     }
     return points;
@@ -380,5 +381,11 @@ public final class MetricRecorder {
               range == null ? units / requests : range.least(),
               range == null ? units / requests : range.most()));
     }
+  }
+
+  /** The quota of a table, against which the account's metrics are reported. */
+  @Internal
+  public long tableUnitsMax() {
+    return capacities.tableUnitsMax();
   }
 }

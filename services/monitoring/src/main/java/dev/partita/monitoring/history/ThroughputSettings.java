@@ -1,5 +1,6 @@
 package dev.partita.monitoring.history;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -34,6 +35,13 @@ public final class ThroughputSettings {
 
   /** The quotas of the account, and how much of them is provisioned. */
   public static Map<Metric, Double> ofAccount(TableCatalog catalog) {
+    return ofAccount(catalog, Capacities.TABLE_UNITS_MAX);
+  }
+
+  /** As above, with another quota for tables than AWS's default. */
+  @Internal
+  public static Map<Metric, Double> ofAccount(TableCatalog catalog, long tableUnitsMax) {
+    long accountUnitsMax = Capacities.accountUnitsMax(tableUnitsMax);
     double reads = 0;
     double writes = 0;
     double mostReads = 0;
@@ -47,14 +55,14 @@ public final class ThroughputSettings {
       }
     }
     Map<Metric, Double> values = new EnumMap<>(Metric.class);
-    values.put(Metric.ACCOUNT_MAX_READS, (double) Capacities.ACCOUNT_UNITS_MAX);
-    values.put(Metric.ACCOUNT_MAX_WRITES, (double) Capacities.ACCOUNT_UNITS_MAX);
-    values.put(Metric.TABLE_MAX_READS, (double) Capacities.TABLE_UNITS_MAX);
-    values.put(Metric.TABLE_MAX_WRITES, (double) Capacities.TABLE_UNITS_MAX);
-    values.put(Metric.ACCOUNT_READ_SHARE, PERCENT * reads / Capacities.ACCOUNT_UNITS_MAX);
-    values.put(Metric.ACCOUNT_WRITE_SHARE, PERCENT * writes / Capacities.ACCOUNT_UNITS_MAX);
-    values.put(Metric.TABLE_READ_SHARE, PERCENT * mostReads / Capacities.TABLE_UNITS_MAX);
-    values.put(Metric.TABLE_WRITE_SHARE, PERCENT * mostWrites / Capacities.TABLE_UNITS_MAX);
+    values.put(Metric.ACCOUNT_MAX_READS, (double) accountUnitsMax);
+    values.put(Metric.ACCOUNT_MAX_WRITES, (double) accountUnitsMax);
+    values.put(Metric.TABLE_MAX_READS, (double) tableUnitsMax);
+    values.put(Metric.TABLE_MAX_WRITES, (double) tableUnitsMax);
+    values.put(Metric.ACCOUNT_READ_SHARE, PERCENT * reads / accountUnitsMax);
+    values.put(Metric.ACCOUNT_WRITE_SHARE, PERCENT * writes / accountUnitsMax);
+    values.put(Metric.TABLE_READ_SHARE, PERCENT * mostReads / tableUnitsMax);
+    values.put(Metric.TABLE_WRITE_SHARE, PERCENT * mostWrites / tableUnitsMax);
     return values;
   }
 }

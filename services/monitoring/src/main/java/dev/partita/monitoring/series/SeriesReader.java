@@ -112,7 +112,7 @@ public final class SeriesReader implements SeriesSource {
   private List<MetricKey> always(String name) {
     List<MetricKey> keys = new ArrayList<>();
     if (name.equals(TableRequestPoints.ACCOUNT)) {
-      ThroughputSettings.ofAccount(catalog)
+      ThroughputSettings.ofAccount(catalog, recorder.tableUnitsMax())
           .keySet()
           .forEach(metric -> keys.add(new MetricKey(metric, "")));
     }
@@ -194,7 +194,7 @@ public final class SeriesReader implements SeriesSource {
   private @Nullable MetricPoint setting(Series series, @Nullable TableDescriptor table) {
     Map<Metric, Double> settings;
     if (table == null) {
-      settings = ThroughputSettings.ofAccount(catalog);
+      settings = ThroughputSettings.ofAccount(catalog, recorder.tableUnitsMax());
     } else {
       settings =
           ThroughputSettings.of(

@@ -1,5 +1,6 @@
 package dev.partita.engine.operation.table;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
@@ -7,10 +8,22 @@ import dev.partita.model.api.Operation;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 
-/** DescribeLimits: the default quotas of an account on AWS. */
+/** DescribeLimits: the quotas of the account. */
 public final class DescribeLimits implements Operation<DescribeLimits.Request> {
   /** Has no members. */
   public record Request() {}
+
+  private final long tableUnitsMax;
+
+  /** Reports the default quotas of AWS. */
+  public DescribeLimits() {
+    this(Capacities.TABLE_UNITS_MAX);
+  }
+
+  @Internal
+  public DescribeLimits(long tableUnitsMax) {
+    this.tableUnitsMax = tableUnitsMax;
+  }
 
   @Override
   public String name() {
@@ -26,9 +39,9 @@ public final class DescribeLimits implements Operation<DescribeLimits.Request> {
   public void execute(Request request, ApiCallback callback) {
     callback.completed(
         new AnswerMembers()
-            .add("AccountMaxReadCapacityUnits", Capacities.ACCOUNT_UNITS_MAX)
-            .add("AccountMaxWriteCapacityUnits", Capacities.ACCOUNT_UNITS_MAX)
-            .add("TableMaxReadCapacityUnits", Capacities.TABLE_UNITS_MAX)
-            .add("TableMaxWriteCapacityUnits", Capacities.TABLE_UNITS_MAX));
+            .add("AccountMaxReadCapacityUnits", Capacities.accountUnitsMax(tableUnitsMax))
+            .add("AccountMaxWriteCapacityUnits", Capacities.accountUnitsMax(tableUnitsMax))
+            .add("TableMaxReadCapacityUnits", tableUnitsMax)
+            .add("TableMaxWriteCapacityUnits", tableUnitsMax));
   }
 }

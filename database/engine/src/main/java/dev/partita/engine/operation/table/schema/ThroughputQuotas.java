@@ -166,7 +166,7 @@ public final class ThroughputQuotas {
   }
 
   private void checkUnits(String kind, @Nullable String index, long before, long after) {
-    if (after > before && after > Capacities.TABLE_UNITS_MAX) {
+    if (after > before && after > capacities.tableUnitsMax()) {
       String owner = index == null ? "table" : "index";
       throw exceeded(
           "The requested %sCapacityUnits, %s%d, is above the per %s maximum for the account in %s."
@@ -176,13 +176,13 @@ public final class ThroughputQuotas {
                       after,
                       owner,
                       identity.region())
-              + " Per %s maximum: %d.".formatted(owner, Capacities.TABLE_UNITS_MAX));
+              + " Per %s maximum: %d.".formatted(owner, capacities.tableUnitsMax()));
     }
   }
 
   private void checkAsked(
       String member, String kind, @Nullable String index, @Nullable Long units) {
-    if (units != null && units > Capacities.TABLE_UNITS_MAX) {
+    if (units != null && units > capacities.tableUnitsMax()) {
       throw OneIndexAtATime.limitExceeded(
           "Requested %s for %s exceeds TableMax%sCapacityUnits of the account in region %s"
               .formatted(
@@ -200,14 +200,14 @@ public final class ThroughputQuotas {
     if (asked <= present) {
       return;
     }
+    long limit = Capacities.accountUnitsMax(capacities.tableUnitsMax());
     long reserved = catalog.tables().values().stream().mapToLong(table -> sum(table, units)).sum();
-    if (reserved - present + asked > Capacities.ACCOUNT_UNITS_MAX) {
+    if (reserved - present + asked > limit) {
       throw exceeded(
           ("This request would have caused the %sCapacityUnits limit to be exceeded for the account"
                   + " in %s. Current %sCapacityUnits reserved by the account: %d. Limit: %d."
                   + " Requested: %d.")
-              .formatted(
-                  kind, identity.region(), kind, reserved, Capacities.ACCOUNT_UNITS_MAX, asked));
+              .formatted(kind, identity.region(), kind, reserved, limit, asked));
     }
   }
 
