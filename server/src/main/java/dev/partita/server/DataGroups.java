@@ -340,7 +340,8 @@ final class DataGroups implements AutoCloseable {
             ReplicaLimit.of(configuration, basics.regionCount()),
             Math.min(configuration.replicationGroups(), NodeConfiguration.REPLICATION_GROUPS_MAX),
             configuration.memory(),
-            configuration.dataFilesMax()),
+            configuration.dataFilesMax(),
+            basics.regionCount()),
         diskSpace,
         clock,
         fatalErrorHandler);

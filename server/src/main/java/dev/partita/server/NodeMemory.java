@@ -71,6 +71,11 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return Math.min(logBytes(), heapBytes / 3);
   }
 
+  /** The heap for the log entries that a node retains for absent voters. */
+  long lentLogBytes() {
+    return heapBytes / 8;
+  }
+
   /** How many replicas of data groups fit. */
   long replicasMax() {
     return Math.min(totalBytes / BYTES_PER_REPLICA, heapBytes / HEAP_BYTES_PER_REPLICA);

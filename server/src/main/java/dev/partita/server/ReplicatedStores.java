@@ -73,8 +73,10 @@ final class ReplicatedStores implements GroupStores {
    *
    * @param replicasMax of data groups
    * @param groupsExpected data groups that will probably have a replica here
+   * @param regions that share the heap
    */
-  record Limits(int replicasMax, int groupsExpected, NodeMemory memory, int filesMax) {}
+  record Limits(
+      int replicasMax, int groupsExpected, NodeMemory memory, int filesMax, int regions) {}
 
   /** Opens the store in a directory. */
   interface StoreOpener {
@@ -124,6 +126,7 @@ final class ReplicatedStores implements GroupStores {
             diskSpace,
             clock,
             fatalErrorHandler);
+    node.lendToLogs(limits.memory.lentLogBytes() / limits.regions);
   }
 
   private LogBudget budget(int groups) {
@@ -175,7 +178,10 @@ final class ReplicatedStores implements GroupStores {
     files.divide(stores, logs.values().stream().map(RatisLog::store).toList());
     // A replica that is being deleted is no longer in logs, but counts until it is closed.
     int groups = Math.max(stores, node.groupCount() + 1);
-    node.useBudget(budget(groups <= shares ? shares : Math.max(shares, limits.replicasMax + 1)));
+    // A running log keeps the size of its segments, but its tail shrinks when others are added.
+    node.useBudget(
+        budget(groups <= shares ? shares : Math.max(shares, limits.replicasMax + 1)),
+        budget(Math.max(shares, groups)));
   }
 
   @Override

@@ -18,6 +18,16 @@ public interface KeyValueStore extends StoreReader, AutoCloseable {
   /** Estimates the bytes of live data in the files of all families. */
   long liveDataBytes();
 
+  /** Estimates the size of a copy: all families, with buffers and data that await compaction. */
+  @Internal
+  default long storedBytes() {
+    long bytes = 0;
+    for (ColumnFamily family : ColumnFamily.values()) {
+      bytes += approximateSize(family, new byte[0], new byte[0]).bytes();
+    }
+    return bytes;
+  }
+
   /**
    * Writes the buffered changes of all families to files, atomically, and waits until that is done.
    */

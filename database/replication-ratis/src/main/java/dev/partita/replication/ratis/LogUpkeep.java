@@ -6,15 +6,17 @@ import dev.partita.storage.NoSpaceException;
 import dev.partita.storage.StoreClosedException;
 import java.io.File;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Flushes a replica's store and purges the log before it, except for a tail that is bounded in
- * bytes, entries and age. Each node purges independently, so one that is down holds nothing back.
+ * bytes, entries and age, and for what a lagging voter lacks, as far as {@link LogRetention}
+ * allows. Followers retain that too, because any of them may lead when the voter returns.
  */
-final class LogUpkeep {
+final class LogUpkeep implements LogRetention.Borrower {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogUpkeep.class);
   private static final long INTERVAL_NANOS = 1_000_000_000;
 
@@ -34,6 +36,9 @@ final class LogUpkeep {
   private volatile long flushedAtNanos;
   private volatile long flushedBytes;
   private volatile boolean isPurgeDue = true;
+
+  /** The last index that only a loan retains; -1 without a loan. */
+  private volatile long lentThrough = -1;
 
   LogUpkeep(
       NodeParts node,
@@ -70,7 +75,7 @@ final class LogUpkeep {
 
   private boolean isFlushDue(long nowNanos) {
     return threshold.isReached(
-        node.budget(),
+        node.retention().tail(),
         replica.appliedBytes() - flushedBytes,
         replica.applied().getIndex() - replica.flushed().getIndex(),
         nowNanos - flushedAtNanos);
@@ -108,9 +113,9 @@ final class LogUpkeep {
       }
       long transferLimit = copies.purgeable();
       RaftMember member = log.leadership().member();
-      if (isPurgeDue
-          && member != null
-          && member.division.getInfo().getLifeCycleState().isRunning()) {
+      if (member != null
+          && member.division.getInfo().getLifeCycleState().isRunning()
+          && (isPurgeDue || hasLoanEnded(member))) {
         purge(member, transferLimit);
       }
     } catch (IOException | RuntimeException failed) {
@@ -139,21 +144,77 @@ final class LogUpkeep {
 
   private void purge(RaftMember member, long transferLimit) throws IOException {
     long flushed = replica.flushed().getIndex();
+    LogBudget tail = node.retention().tail();
+    List<Segment> segments = Segment.list(node.logDirectory(groupId));
     long wanted =
-        Math.min(flushed, Math.max(flushed - node.budget().keptEntries(), lastExpiredIndex()));
-    long allowed = Math.max(transferLimit, flushed - TRANSFER_FACTOR * node.budget().keptEntries());
+        Math.min(flushed, Math.max(flushed - tail.keptEntries(), lastExpiredIndex(segments, tail)));
+    long allowed = Math.max(transferLimit, flushed - TRANSFER_FACTOR * tail.keptEntries());
+    long limit = Math.min(wanted, allowed);
+    long needed = firstNeededIndex(member);
+    boolean isLent = needed <= limit && borrow(segments, needed, limit);
+    if (!isLent) {
+      node.retention().repay(this);
+    }
+    lentThrough = isLent ? limit : -1;
     isPurgeDue = allowed < wanted;
-    member.purge(Math.min(wanted, allowed));
+    member.purge(isLent ? needed - 1 : limit);
+  }
+
+  /**
+   * The oldest entry from which another voter can continue; the maximum if there is none. That is
+   * its last committed one, which no leader replaces, and which the next append must name.
+   */
+  private static long firstNeededIndex(RaftMember member) {
+    long first = Math.max(0, member.division.getRaftLog().getStartIndex());
+    return member.division.getRaftConf().getAllPeers().stream()
+        .mapToLong(voter -> member.rollbacks.reachedBy(voter.getId()))
+        .filter(reached -> reached >= first)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Asks to retain the segments that end from {@code needed} through {@code limit}. */
+  private boolean borrow(List<Segment> segments, long needed, long limit) {
+    long entries = 0;
+    long bytes = 0;
+    for (Segment segment : segments) {
+      if (segment.last() >= needed && segment.last() <= limit) {
+        entries += segment.last() - segment.first() + 1;
+        bytes += segment.path().toFile().length();
+      }
+    }
+    long storeBytes = replica.store().storedBytes();
+    boolean isGranted =
+        node.retention().borrow(this, new LogRetention.Loan(entries, bytes, storeBytes));
+    if (!isGranted && entries > 0) {
+      LOGGER.info(
+          "group {}: purging {} entries ({} MiB) that a voter lacks; the store has {} MiB",
+          groupId,
+          entries,
+          bytes >> 20,
+          storeBytes >> 20);
+    }
+    return isGranted;
+  }
+
+  private boolean hasLoanEnded(RaftMember member) {
+    return lentThrough >= 0
+        && (!node.retention().isGranted(this) || firstNeededIndex(member) > lentThrough);
+  }
+
+  @Override
+  public boolean isActive() {
+    return !log.isClosed() && !log.isFenced();
   }
 
   /** Derived from the files, so that a restart does not extend the retention. */
-  private long lastExpiredIndex() throws IOException {
-    long oldestMillis = node.clock().expiryMillis() - node.budget().keptFor().toMillis();
+  private long lastExpiredIndex(List<Segment> segments, LogBudget tail) {
+    long oldestMillis = node.clock().expiryMillis() - tail.keptFor().toMillis();
     long newerBytes = 0;
-    for (Segment segment : Segment.list(node.logDirectory(groupId)).reversed()) {
+    for (Segment segment : segments.reversed()) {
       File file = segment.path().toFile();
       if (!segment.isOpen()
-          && (newerBytes >= node.budget().keptBytes() || file.lastModified() < oldestMillis)) {
+          && (newerBytes >= tail.keptBytes() || file.lastModified() < oldestMillis)) {
         return segment.last();
       }
       newerBytes += file.length();

@@ -35,6 +35,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 record NodeParts(
     NodeSettings settings,
     AtomicReference<LogBudget> currentBudget,
+    LogRetention retention,
     Peers peers,
     DataDirectory directory,
     Function<Path, ? extends WritableStore> storeOpener,

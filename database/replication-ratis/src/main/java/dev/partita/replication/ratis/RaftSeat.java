@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class RaftSeat {
   private static final long REQUEST_SECONDS_MAX = 60;
 
+  /** A start reads the whole log, which is long while a voter is absent. */
+  private static final long LOAD_BYTES_PER_SECOND_MIN = 4L << 20;
+
   private final NodeParts node;
   private final RaftServer server;
   private final int groupId;
@@ -93,7 +96,7 @@ final class RaftSeat {
       start =
           server.groupManagementAsync(
               GroupManagementRequest.newAdd(client, server.getId(), ++calls, group, false));
-      await(start);
+      await(start, REQUEST_SECONDS_MAX + check.bytes() / LOAD_BYTES_PER_SECOND_MIN);
       RaftServer.Division division = takeThreads();
       SegmentCache.allowEviction(division.getRaftLog(), lastClosed);
       // Ratis forgets the commit index, and would apply nothing until a leader is elected.
@@ -115,7 +118,7 @@ final class RaftSeat {
 
     try {
       if (start != null) {
-        get(start.handle((_, _) -> true));
+        get(start.handle((_, _) -> true), REQUEST_SECONDS_MAX);
         if (isInServer()) {
           var _ = takeThreads();
         } else {
@@ -170,19 +173,21 @@ final class RaftSeat {
     await(
         server.groupManagementAsync(
             GroupManagementRequest.newRemove(
-                client, server.getId(), ++calls, node.raftId(groupId), false, false)));
+                client, server.getId(), ++calls, node.raftId(groupId), false, false)),
+        REQUEST_SECONDS_MAX);
   }
 
-  private static void await(CompletableFuture<RaftClientReply> request) throws IOException {
-    RaftClientReply reply = get(request);
+  private static void await(CompletableFuture<RaftClientReply> request, long seconds)
+      throws IOException {
+    RaftClientReply reply = get(request, seconds);
     if (!reply.isSuccess()) {
       throw new IOException(reply.getException());
     }
   }
 
-  private static <T> T get(CompletableFuture<T> result) throws IOException {
+  private static <T> T get(CompletableFuture<T> result, long seconds) throws IOException {
     try {
-      return result.get(REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
+      return result.get(seconds, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failed) {
       throw new IOException(rootOf(failed).toString(), failed);
     } catch (InterruptedException interrupted) {

@@ -113,6 +113,7 @@ public final class RatisNode implements AutoCloseable {
         new NodeParts(
             settings,
             new AtomicReference<>(settings.budget()),
+            new LogRetention(settings.budget(), diskSpace),
             peers,
             directory,
             storeOpener,
@@ -273,8 +274,25 @@ public final class RatisNode implements AutoCloseable {
    * the size of their segments until they start again.
    */
   public void useBudget(LogBudget budget) {
+    useBudget(budget, budget);
+  }
+
+  /** The same, but logs retain what {@code tail} allows, which can change while they run. */
+  @Internal
+  public void useBudget(LogBudget budget, LogBudget tail) {
     ServerProperties.setLog(parts.properties(), budget);
     parts.currentBudget().set(budget);
+    parts.retention().useTail(tail);
+  }
+
+  /** Sets the heap with which all logs together may retain more for lagging voters. */
+  @Internal
+  public void lendToLogs(long heapBytes) {
+    parts.retention().lend(heapBytes);
+  }
+
+  long lentBytes() {
+    return parts.retention().lentBytes();
   }
 
   /**

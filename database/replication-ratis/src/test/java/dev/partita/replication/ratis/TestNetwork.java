@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The network between the nodes of a test: each reaches each other one through a forwarder of its
@@ -85,6 +86,11 @@ final class TestNetwork implements AutoCloseable {
     }
   }
 
+  /** The bytes of all calls that a node has received. */
+  long bytesTo(int to) {
+    return Arrays.stream(links).mapToLong(from -> from[to] == null ? 0 : from[to].sent.get()).sum();
+  }
+
   private List<String> ids(int from, int to) {
     return List.of(members.get(from).id(), members.get(to).id());
   }
@@ -117,6 +123,7 @@ final class TestNetwork implements AutoCloseable {
     private final int target;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+    private final AtomicLong sent = new AtomicLong();
     private volatile boolean isCut;
     private volatile boolean isStalled;
     private volatile long delayMillis;
@@ -180,6 +187,7 @@ final class TestNetwork implements AutoCloseable {
           if (isCut || silent.contains(from)) {
             continue;
           }
+          sent.addAndGet(to.getPort() == target ? read : 0);
           if (delayMillis == 0) {
             out.write(buffer, 0, read);
           } else {

@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis.integrity;
 
+import dev.partita.base.Internal;
 import dev.partita.base.Invariant;
 import dev.partita.replication.ratis.integrity.ReplicaRecord.Vote;
 import dev.partita.storage.ChecksummedFile;
@@ -75,6 +76,12 @@ public final class LogCheck {
   /** Whether the store supersedes every entry of the log. */
   public boolean isSuperseded() {
     return kept.isEmpty();
+  }
+
+  /** The size of the log that a start would load. */
+  @Internal
+  public long bytes() {
+    return kept.stream().mapToLong(Segment.Extent::bytes).sum();
   }
 
   private @Nullable Fault findFault() throws IOException {

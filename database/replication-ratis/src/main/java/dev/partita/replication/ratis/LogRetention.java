@@ -1,0 +1,101 @@
+package dev.partita.replication.ratis;
+
+import dev.partita.storage.DiskSpace;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/**
+ * How much log the replicas of a node retain. Each keeps a tail. One whose group has a lagging
+ * voter may borrow heap and disk space for the older entries that this voter lacks. A loan is
+ * granted or recalled as a whole, because a log with a gap does not help. Thread-safe.
+ */
+final class LogRetention {
+  /** What Ratis keeps on the heap for each entry of a log. */
+  static final int HEAP_BYTES_PER_ENTRY = 230;
+
+  /** A snapshot is the cheaper way once the store is less than this many times the missed log. */
+  private static final int STORE_FACTOR = 2;
+
+  /** A separate log device shows in the free space only below this many watermarks. */
+  private static final int RESERVED_WATERMARKS = 4;
+
+  /** The log of a replica. */
+  interface Borrower {
+    /** False once it has left Ratis, which ends its loan. Does not block. */
+    boolean isActive();
+  }
+
+  /** Entries before the tail, and the size of the snapshot that they save. */
+  record Loan(long entries, long bytes, long storeBytes) {}
+
+  private final DiskSpace disk;
+  private final Map<Borrower, Loan> loans = new HashMap<>();
+  private volatile LogBudget tail;
+  private volatile long entriesMax;
+
+  /** Lends nothing until {@link #lend} is called. */
+  LogRetention(LogBudget tail, DiskSpace disk) {
+    this.tail = tail;
+    this.disk = disk;
+  }
+
+  /** The limits of each log's tail. */
+  LogBudget tail() {
+    return tail;
+  }
+
+  void useTail(LogBudget budget) {
+    tail = budget;
+  }
+
+  /** Sets the heap for all loans together. */
+  void lend(long heapBytes) {
+    entriesMax = heapBytes / HEAP_BYTES_PER_ENTRY;
+  }
+
+  /**
+   * Replaces the borrower's loan, possibly at the cost of others. Returns whether it is granted.
+   */
+  synchronized boolean borrow(Borrower borrower, Loan loan) {
+    if (loan.entries > entriesMax || STORE_FACTOR * loan.bytes > loan.storeBytes) {
+      repay(borrower);
+      return false;
+    }
+    loans.put(borrower, loan);
+    return isGranted(borrower);
+  }
+
+  synchronized void repay(Borrower borrower) {
+    loans.remove(borrower);
+  }
+
+  /** Whether a loan still stands. Loans take at most half of the space that would be free. */
+  synchronized boolean isGranted(Borrower borrower) {
+    loans.keySet().removeIf(each -> !each.isActive());
+    recallAbove(entriesMax, Loan::entries);
+    long spare = disk.freeBytes().orElse(0) - RESERVED_WATERMARKS * disk.watermarkBytes();
+    recallAbove(spare, Loan::bytes);
+    return loans.containsKey(borrower);
+  }
+
+  /** The disk space that loans would give up. */
+  synchronized long lentBytes() {
+    return total(Loan::bytes);
+  }
+
+  /** First those that save the least for what they take. */
+  private void recallAbove(long limit, ToLongFunction<Loan> amount) {
+    Comparator<Loan> byWorth =
+        Comparator.comparingDouble(loan -> loan.storeBytes / (1.0 + amount.applyAsLong(loan)));
+    while (!loans.isEmpty() && total(amount) > limit) {
+      loans.remove(Collections.min(loans.entrySet(), Map.Entry.comparingByValue(byWorth)).getKey());
+    }
+  }
+
+  private long total(ToLongFunction<Loan> amount) {
+    return loans.values().stream().mapToLong(amount).sum();
+  }
+}

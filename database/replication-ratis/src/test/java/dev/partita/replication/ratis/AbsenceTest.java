@@ -1,0 +1,215 @@
+package dev.partita.replication.ratis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.replication.AppendOutcome;
+import dev.partita.replication.LogEntry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A node that returns fetches the log that it has missed, although that exceeds the tail. */
+@Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
+class AbsenceTest {
+  private static final int AWAY = 2;
+  private static final int VALUE_BYTES = 100_000;
+  private static final long LENT_HEAP_BYTES = 1 << 20;
+
+  /** Segments of 1 MiB, and a tail of 8 entries. */
+  private static final LogBudget BUDGET =
+      new LogBudget(30, LogBudget.leastMemoryBytes(30), 1_024, Duration.ofHours(1), 1 << 30);
+
+  @TempDir Path directory;
+  private final List<Member> members = Ports.members(3);
+  private final TestNetwork network = new TestNetwork(members);
+  private final AtomicInteger written = new AtomicInteger();
+  private final TestNode[] nodes = new TestNode[3];
+  private final TestReplica[][] replicas = new TestReplica[3][];
+  private int groups;
+
+  private void start(int index) {
+    Member self = members.get(index);
+    TestNode node =
+        new TestNode(self, directory.resolve(self.id()), BUDGET, 2_000, new PeerSecurity.Plain());
+    node.node.lendToLogs(LENT_HEAP_BYTES);
+    nodes[index] = node;
+    replicas[index] =
+        IntStream.range(0, groups)
+            .mapToObj(group -> new TestReplica(node, group, network.seenFrom(index)))
+            .toArray(TestReplica[]::new);
+  }
+
+  private void stop(int index) {
+    if (replicas[index].length > 0) {
+      nodes[index].node.close();
+      List.of(replicas[index]).forEach(TestReplica::close);
+      nodes[index].close();
+      replicas[index] = new TestReplica[0];
+    }
+  }
+
+  @AfterEach
+  void close() {
+    together(3, this::stop);
+    network.close();
+  }
+
+  private List<TestReplica> running(int group) {
+    List<TestReplica> running = new ArrayList<>();
+    for (TestReplica[] ofNode : replicas) {
+      if (ofNode.length > 0) {
+        running.add(ofNode[group]);
+      }
+    }
+    return running;
+  }
+
+  private void inEachGroup(IntConsumer action) {
+    together(groups, action);
+  }
+
+  private static void together(int count, IntConsumer action) {
+    IntStream.range(0, count)
+        .mapToObj(each ->
+            CompletableFuture.runAsync(() -> action.accept(each), Thread::startVirtualThread))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  private void write(int group, int entries) {
+    byte[] value = new byte[VALUE_BYTES];
+    for (int done = 0; done < entries; ) {
+      TestCluster.await(() -> running(group).stream().anyMatch(TestReplica::isLeading));
+      for (TestReplica leader : running(group).stream().filter(TestReplica::isLeading).toList()) {
+        int key = written.getAndIncrement();
+        new SplittableRandom(key).nextBytes(value);
+        LogEntry entry = TestCluster.next(leader, "%09d".formatted(key).getBytes(UTF_8), value);
+        if (TestCluster.outcome(TestCluster.send(leader, entry)) instanceof AppendOutcome.Applied) {
+          done++;
+        }
+      }
+    }
+  }
+
+  private void awaitEqual(int group) {
+    TestCluster.await(
+        () -> running(group).stream().map(each -> each.log.position()).distinct().count() == 1);
+  }
+
+  private static RaftLog raftLog(TestReplica replica) {
+    return replica.log.leadership().member().division.getRaftLog();
+  }
+
+  /** Waits until the replicas that run have purged an entry. */
+  private void awaitPurged(int group, long index) {
+    for (TestReplica replica : running(group)) {
+      TestCluster.await(() -> raftLog(replica).getStartIndex() > index);
+    }
+  }
+
+  /** Fills the stores, and stops a node. Returns its last index in group 0. */
+  private long fillAndLeave(int groupCount, int entries) {
+    groups = groupCount;
+    together(3, this::start);
+    inEachGroup(group -> {
+      write(group, entries);
+      awaitEqual(group);
+    });
+    long last = raftLog(replicas[AWAY][0]).getNextIndex() - 1;
+    inEachGroup(this::awaitKnownCommit);
+    stop(AWAY);
+    return last;
+  }
+
+  private void awaitKnownCommit(int group) {
+    long last = raftLog(replicas[AWAY][group]).getNextIndex() - 1;
+    for (int index = 0; index < AWAY; index++) {
+      RollbackGuard known = replicas[index][group].log.leadership().member().rollbacks;
+      TestCluster.await(() -> known.reachedBy(members.get(AWAY).raftId()) >= last);
+    }
+  }
+
+  /** Waits until both remaining nodes retain at least a segment of each group on a loan. */
+  private void awaitLoans() {
+    for (int index = 0; index < AWAY; index++) {
+      TestNode node = nodes[index];
+      TestCluster.await(() -> node.node.lentBytes() >= groups * 8L * VALUE_BYTES);
+    }
+  }
+
+  private void returnAndCount(int missedEntries) {
+    long before = network.bytesTo(AWAY);
+    start(AWAY);
+    inEachGroup(this::awaitEqual);
+    long fetched = network.bytesTo(AWAY) - before;
+    long missed = (long) groups * missedEntries * VALUE_BYTES;
+    System.out.printf("%d groups: missed %d bytes, fetched %d%n", groups, missed, fetched);
+    inEachGroup(group -> assertEquals(0, replicas[AWAY][group].replacements(), "a snapshot"));
+    assertTrue(fetched >= missed && fetched <= 4 * missed, fetched + " for " + missed);
+    assertEquals(
+        TestCluster.contents(replicas[0][0].store()),
+        TestCluster.contents(replicas[AWAY][0].store()));
+  }
+
+  @Test
+  void theLogOutlastsRestartsAndAChangeOfLeaderAndIsPurgedAfterTheReturn() {
+    long last = fillAndLeave(2, 80);
+    inEachGroup(group -> write(group, 30));
+    awaitLoans();
+    int leader = replicas[0][0].isLeading() ? 0 : 1;
+    stop(1 - leader);
+    start(1 - leader);
+    inEachGroup(group -> write(group, 5));
+    while (!replicas[1 - leader][0].isLeading()) {
+      replicas[leader][0].log.handOver(network.seenFrom(leader).get(1 - leader)).join();
+      TestCluster.await(() -> running(0).stream().anyMatch(TestReplica::isLeading));
+    }
+    awaitLoans();
+    returnAndCount(35);
+    awaitPurged(0, last);
+    TestCluster.await(() -> nodes[0].node.lentBytes() + nodes[1].node.lentBytes() == 0);
+  }
+
+  @Test
+  void aFillingDiskEndsTheLoanOfAnIdleGroup() {
+    long last = fillAndLeave(1, 80);
+    write(0, 30);
+    awaitLoans();
+    nodes[0].setFreeBytes(200 << 20);
+    nodes[1].setFreeBytes(200 << 20);
+    awaitPurged(0, last);
+    start(AWAY);
+    awaitEqual(0);
+    TestCluster.await(() -> replicas[AWAY][0].replacements() > 0);
+  }
+
+  /** Prints the counts for an absence of at least a tenth of each store. */
+  @Tag("long")
+  @Execution(ExecutionMode.SAME_THREAD)
+  @ParameterizedTest
+  @CsvSource({"1, 250, 25", "9, 80, 25", "30, 80, 25", "1, 2500, 250"})
+  void aTenthOfTheStoreIsFetchedFromTheLog(int groupCount, int stored, int missed) {
+    fillAndLeave(groupCount, stored);
+    inEachGroup(group -> write(group, missed));
+    awaitLoans();
+    returnAndCount(missed);
+  }
+}
