@@ -388,6 +388,7 @@ public final class RatisLog implements ReplicationLog {
       leaderWatch.tick(member, nowNanos, isCareDue);
       spaceWatch.tick(member, nowNanos);
       followerWatch.tick(member, nowNanos);
+      SegmentCache.evictIfLagging(member.division);
       if (isCareDue || !member.leads()) {
         member.tend();
       }

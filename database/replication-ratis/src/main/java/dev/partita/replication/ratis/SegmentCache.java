@@ -6,8 +6,10 @@ import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
+import org.apache.ratis.util.AwaitToRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,25 @@ import org.jspecify.annotations.Nullable;
  * Ratis evicts none after the last snapshot, and those can be larger than the heap.
  */
 final class SegmentCache {
+  /** More than are in flight in a healthy group. */
+  private static final int LAG_ENTRIES = 16;
+
   private SegmentCache() {}
+
+  /**
+   * While a follower or the state machine lags, Ratis evicts at most one segment for each that it
+   * closes, so every missed turn would stay on the heap. This gives it another turn.
+   */
+  static void evictIfLagging(RaftServer.Division division) {
+    long oldest = division.getInfo().getLastAppliedIndex();
+    long[] followers = division.getInfo().getFollowerNextIndices();
+    for (long next : followers == null ? new long[0] : followers) {
+      oldest = Math.min(oldest, next);
+    }
+    if (division.getRaftLog().getFlushIndex() - oldest > LAG_ENTRIES) {
+      ((AwaitToRun) read(division.getRaftLog(), "cacheEviction")).signal();
+    }
+  }
 
   /** The last index in the closed segments of a log that is not running; -1 if there are none. */
   static long lastClosedIndex(Path directory) throws IOException {

@@ -48,6 +48,18 @@ class SegmentCacheTest {
     }
   }
 
+  /** The pieces of a large entry close segments before any of them is applied. */
+  @Test
+  void anAbsentFollowerKeepsNoSegmentsOnTheLeadersHeap(@TempDir Path directory) {
+    try (TestCluster cluster = new TestCluster(3, directory, SMALL_SEGMENTS, 3_000)) {
+      cluster.stop((cluster.leaderIndex() + 1) % 3);
+      for (int key = 0; key < 2; key++) {
+        cluster.put("key" + key, "x".repeat(15_000_000));
+      }
+      TestCluster.await(() -> cachedSegments(cluster.leader()) <= 3);
+    }
+  }
+
   @Test
   void aLogClosesWhileItsEvictionWaitsForTheLock(@TempDir Path directory) throws Exception {
     Set<Thread> earlier = Thread.getAllStackTraces().keySet();
