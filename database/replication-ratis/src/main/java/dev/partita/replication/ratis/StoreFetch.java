@@ -8,6 +8,7 @@ import dev.partita.storage.Directories;
 import dev.partita.storage.WritableStore;
 import dev.partita.storage.rocksdb.CheckpointFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -156,10 +157,7 @@ final class StoreFetch implements AutoCloseable {
     Directories.force(target);
     boolean isDisputed = isSourceDisputed();
     // Fails if the source has replaced its store, to which that answer would then refer.
-    var _ =
-        read(
-            new Request.Read(copy.id(), 0, copy.files().getFirst().size()),
-            node.clock().monotonicNanos());
+    var _ = read(new Request.Read(copy.id(), 0, copy.files().getFirst().size()));
     return open(members, isDisputed);
   }
 
@@ -175,19 +173,24 @@ final class StoreFetch implements AutoCloseable {
     Path file = target.resolve(name(number));
     long size = copy.files().get(number).size();
     try (FileChannel out =
-        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      while (out.position() < size) {
+            FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        PieceReader pieces =
+            new PieceReader(
+                size,
+                at -> source.ask(new Request.Read(copy.id(), number, at).encode(), READ_TIMEOUT),
+                at -> read(new Request.Read(copy.id(), number, at)))) {
+      while (pieces.hasNext()) {
+        need.checkCancelled();
         long start = node.clock().monotonicNanos();
-        ByteString piece = read(new Request.Read(copy.id(), number, out.position()), start);
-        if (piece.isEmpty()) {
-          throw new IOException("a file of the snapshot is truncated");
-        }
+        ByteString piece = pieces.next();
         if (!node.diskSpace().admit(piece.size())) {
           // Kept files would make the node refuse the writes of its other groups.
           files.discard();
           throw new IOException("not enough disk space for the snapshot");
         }
-        advance(out.write(piece.asReadOnlyByteBuffer()));
+        for (ByteBuffer bytes = piece.asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
+          advance(out.write(bytes));
+        }
         long nanos = (long) (1e9 * piece.size() / speedup / node.budget().copyBytesPerSecond());
         LockSupport.parkNanos(start + nanos - node.clock().monotonicNanos());
       }
@@ -196,7 +199,8 @@ final class StoreFetch implements AutoCloseable {
     return file;
   }
 
-  private ByteString read(Request.Read request, long startNanos) throws IOException {
+  private ByteString read(Request.Read request) throws IOException {
+    long startNanos = node.clock().monotonicNanos();
     while (true) {
       need.checkCancelled();
       try {
