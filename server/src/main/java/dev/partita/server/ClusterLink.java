@@ -220,6 +220,7 @@ final class ClusterLink {
     // The other nodes cannot report a removal while they are starting themselves.
     access.seat().checkNotRemoved(catalog.membership());
     logs = stores.logs();
+    stores.followCopyRate(catalog);
     verification = new ClusterVerification(catalog, stores::compare);
     recovery.opened(access.seat().incarnation(), catalog, logs);
     peers.follow(catalog);

@@ -4,6 +4,8 @@ import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.Membership;
+import dev.partita.engine.metadata.CopyRate;
+import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.placement.GroupMembers;
 import dev.partita.peer.certificate.MutualTls;
 import dev.partita.replication.FatalErrorHandler;
@@ -48,7 +50,6 @@ final class ReplicatedStores implements GroupStores {
 
   private static final long KEPT_BYTES = 1L << 30;
   private static final Duration KEPT_FOR = Duration.ofHours(4);
-  private static final long COPY_BYTES_PER_SECOND = 100L << 20;
 
   /** Tests on starved machines may raise it. A shorter timeout would not outlast a read lease. */
   private final int electionMillis =
@@ -132,7 +133,7 @@ final class ReplicatedStores implements GroupStores {
   private LogBudget budget(int groups) {
     long planned = groups <= SHARES_MIN ? limits.memory.logBytes() : limits.memory.manyLogsBytes();
     long bytes = Math.max(planned, LogBudget.leastMemoryBytes(groups));
-    return new LogBudget(groups, bytes, KEPT_BYTES, KEPT_FOR, COPY_BYTES_PER_SECOND);
+    return new LogBudget(groups, bytes, KEPT_BYTES, KEPT_FOR, CopyRate.DEFAULT_BYTES_PER_SECOND);
   }
 
   private void report(
@@ -140,6 +141,11 @@ final class ReplicatedStores implements GroupStores {
     if (!node.storeDamaged(store, damage)) {
       unrepairable.accept(damage);
     }
+  }
+
+  /** Copies replicas at the rate that the catalog names from now on. */
+  void followCopyRate(TableCatalog catalog) {
+    node.useCopyRate(() -> CopyRate.bytesPerSecond(catalog));
   }
 
   /** A live view of the open replicas, by group. */

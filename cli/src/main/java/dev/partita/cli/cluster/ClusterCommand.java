@@ -40,6 +40,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       AddGroupCommand.class,
       BalanceCommand.class,
+      CopyRateCommand.class,
       LeadCommand.class,
       MoveCommand.class,
       PartitionsCommand.class,

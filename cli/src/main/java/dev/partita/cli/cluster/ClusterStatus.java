@@ -246,6 +246,7 @@ final class ClusterStatus {
         });
     String text = Columns.of(table, Set.of()) + "\n" + Columns.of(groups, Set.of());
     text += HealthText.table(report.nodes());
+    text += CopyText.table(report.nodes());
     if (report.backlogs() != null) {
       text += "\n" + BacklogText.table(report.backlogs());
     }
@@ -345,6 +346,10 @@ final class ClusterStatus {
             .toList());
     Activity activity = report.activity();
     answer.put("Moves", activity.movesInProgress().stream().map(Move::toTree).toList());
+    List<Map<String, Object>> copies = CopyText.trees(report.nodes());
+    if (!copies.isEmpty()) {
+      answer.put("Copies", copies);
+    }
     if (activity.balancer() != null) {
       answer.put("Balancer", MoveText.word(activity.balancer()));
     }

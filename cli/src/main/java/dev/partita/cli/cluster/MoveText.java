@@ -42,8 +42,10 @@ final class MoveText {
 
   /** The partition may grow during the copy, so the total is at least what was copied. */
   static String progress(Move move) {
-    long copied = move.bytesCopied();
-    long total = Math.max(copied, move.bytesTotal());
+    return progress(move.bytesCopied(), Math.max(move.bytesCopied(), move.bytesTotal()));
+  }
+
+  static String progress(long copied, long total) {
     return total == 0
         ? size(0)
         : "%s of %s (%s%%)".formatted(size(copied), size(total), 100 * copied / total);

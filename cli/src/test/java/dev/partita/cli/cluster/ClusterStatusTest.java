@@ -61,6 +61,20 @@ class ClusterStatusTest {
   }
 
   @Test
+  void showsCopiesWithTheirTimeLeft() throws IOException {
+    ClusterStatus status =
+        new ClusterStatus(
+            """
+            {"Nodes": [{"Node": "a", "Zone": "z", "Status": {"Groups": [{"Group": 7, "Copy":
+              {"Source": "b", "BytesCopied": 1000, "BytesTotal": 4000, "SecondsLeft": 601}}]}}]}
+            """);
+    assertTrue(
+        status.text().replaceAll(" +", " ").contains("\n7 a b 1.0 kB of 4.0 kB (25%) 11 min\n"),
+        status.text());
+    assertTrue(status.json().contains("SecondsLeft"), status.json());
+  }
+
+  @Test
   void showsBacklogs() throws IOException {
     ClusterStatus status =
         new ClusterStatus(

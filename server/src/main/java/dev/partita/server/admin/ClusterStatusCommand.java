@@ -155,6 +155,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     List<String> names = members.stream().map(node -> node.id().text()).toList();
     HealthVerdict health = new HealthVerdict(healths, names, silent);
     ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), replicas);
+    verdict = SpaceVerdict.add(verdict, statuses.values());
     verdict = DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), full);
     full.removeAll(silent);
     verdict = health.addLinks(verdict, full);

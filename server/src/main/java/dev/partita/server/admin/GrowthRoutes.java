@@ -9,6 +9,7 @@ import dev.partita.engine.balance.Step;
 import dev.partita.engine.group.PartitionId;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.Membership;
+import dev.partita.engine.metadata.CopyRate;
 import dev.partita.engine.metadata.GroupUse;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -21,9 +22,11 @@ import dev.partita.engine.placement.GroupChanges;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.BalancePlan;
+import dev.partita.server.admin.response.CopyLimit;
 import dev.partita.server.admin.response.GroupState;
 import dev.partita.server.admin.response.Move;
 import dev.partita.server.admin.response.MoveHistory;
+import dev.partita.server.setting.ClusterSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,7 @@ public final class GrowthRoutes {
   private static final String TABLE = "TableName";
   private static final String PARTITION = "Partition";
   private static final String GROUP = "Group";
+  private static final int BAD_REQUEST = 400;
   private static final int CONFLICT = 409;
   private static final int INTERNAL_ERROR = 500;
 
@@ -98,6 +102,7 @@ public final class GrowthRoutes {
     led.put(
         "cluster/balance-plan",
         AdminCommand.get((_, reply) -> answer(balancer().dryRun(), reply, GrowthRoutes::of)));
+    led.put("cluster/copy-rate", AdminCommand.post(this::copyRate, "Rate"));
     new LeaderCommands(led, catalog, format, parts.network(), parts.scheduler()).addTo(routes);
   }
 
@@ -182,6 +187,28 @@ public final class GrowthRoutes {
   private void keep(AdminParameters parameters, AdminReply reply) throws AdminException {
     ReplicationGroupId group = group(parameters);
     answer(groups.keep(group), reply, _ -> new GroupState.Changed(group.value()).toTree());
+  }
+
+  private void copyRate(AdminParameters parameters, AdminReply reply) throws AdminException {
+    if (balancer == null) {
+      throw new AdminException(CONFLICT, "a single server copies no replicas");
+    }
+    String text = parameters.optionalText("Rate");
+    if (text == null) {
+      if (!catalog.isLed()) {
+        throw LeaderCommands.notLeader();
+      }
+      reply.done(new CopyLimit(CopyRate.bytesPerSecond(catalog)).toTree());
+      return;
+    }
+    long rate;
+    try {
+      // The same form and minimum as the rate of partition moves.
+      rate = ClusterSettings.BALANCE_BANDWIDTH.parser().parse(text);
+    } catch (IllegalArgumentException invalid) {
+      throw new AdminException(BAD_REQUEST, "Rate: " + invalid.getMessage());
+    }
+    answer(balancer.limitCopies(rate), reply, _ -> new CopyLimit(rate).toTree());
   }
 
   private Balancer balancer() throws AdminException {

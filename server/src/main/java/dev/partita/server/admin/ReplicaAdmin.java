@@ -4,6 +4,7 @@ import dev.partita.base.Internal;
 import dev.partita.replication.ratis.Divergence;
 import dev.partita.replication.ratis.RatisLog;
 import dev.partita.replication.ratis.ReplicaHealth;
+import dev.partita.replication.ratis.SnapshotProgress;
 import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.admin.response.ReplicaStatus;
@@ -156,6 +157,20 @@ public final class ReplicaAdmin {
   @Nullable ReplicaHealth health(int group) {
     RatisLog log = logs.get(group);
     return log == null ? null : log.health();
+  }
+
+  /** The snapshot that a replica is fetching; null if there is none. */
+  ReplicaStatus.@Nullable Copy copy(int group) {
+    RatisLog log = logs.get(group);
+    SnapshotProgress pass = log == null ? null : SnapshotProgress.of(log);
+    return pass == null
+        ? null
+        : new ReplicaStatus.Copy(
+            pass.source(),
+            pass.fetchedBytes(),
+            pass.totalBytes(),
+            pass.secondsLeft(),
+            pass.obstacle());
   }
 
   /** Why a replica is halted or disputed; null if it is neither. */

@@ -116,6 +116,7 @@ final class StatusCommand implements AdminCommand.Action {
         /* timeAheadMillis= */ null,
         /* damagedFiles= */ null,
         divergence(0),
+        copy(0),
         Map.of());
   }
 
@@ -137,7 +138,17 @@ final class StatusCommand implements AdminCommand.Action {
     if (place == null) {
       String state = parts.catalog().membership().state(id).name();
       return new ReplicaStatus(
-          id, partitions, waiting, state, Replication.NONE, fault, ahead, damaged, null, Map.of());
+          id,
+          partitions,
+          waiting,
+          state,
+          Replication.NONE,
+          fault,
+          ahead,
+          damaged,
+          null,
+          null,
+          Map.of());
     }
     String leader = group.isLeading() ? place.node() : group.leaderHint();
     ReplicaHealth health = health(id);
@@ -151,11 +162,16 @@ final class StatusCommand implements AdminCommand.Action {
         ahead,
         damaged,
         divergence(id),
+        copy(id),
         Map.of());
   }
 
   private @Nullable String divergence(int group) {
     return replicas == null ? null : replicas.divergence(group);
+  }
+
+  private ReplicaStatus.@Nullable Copy copy(int group) {
+    return replicas == null ? null : replicas.copy(group);
   }
 
   private @Nullable ReplicaHealth health(int group) {

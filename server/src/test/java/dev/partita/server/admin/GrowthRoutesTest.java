@@ -98,6 +98,7 @@ class GrowthRoutesTest {
     post(409, "move", move(partition, 2));
     post(409, "retire-group", "{'Group':1}");
     post(409, "pause-balancer", "{}");
+    post(409, "copy-rate", "{'Rate':'1G'}");
 
     assertEquals(Map.of("Group", 2L), post(200, "add-group", "{}"));
     assertEquals(

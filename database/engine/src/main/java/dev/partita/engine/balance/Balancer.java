@@ -1,18 +1,22 @@
 package dev.partita.engine.balance;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
 import dev.partita.engine.metadata.BalancePause;
+import dev.partita.engine.metadata.CopyRate;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskContext;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
+import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,12 +76,18 @@ public final class Balancer {
    * groups are still emptied.
    */
   public CompletableFuture<@Nullable Void> pause() {
-    return store(true);
+    return store(callback -> BalancePause.store(catalog, true, callback));
   }
 
   /** Ends a pause. */
   public CompletableFuture<@Nullable Void> resume() {
-    return store(false);
+    return store(callback -> BalancePause.store(catalog, false, callback));
+  }
+
+  /** Sets the {@link CopyRate}, which also applies to repairs. */
+  @Internal
+  public CompletableFuture<@Nullable Void> limitCopies(long bytesPerSecond) {
+    return store(callback -> CopyRate.store(catalog, bytesPerSecond, callback));
   }
 
   /** Whether the balancer is paused. Any node knows. */
@@ -120,31 +130,28 @@ public final class Balancer {
     return catalog.isLed() ? null : BalanceRejectedException.notLeader();
   }
 
-  private CompletableFuture<@Nullable Void> store(boolean isPaused) {
+  private CompletableFuture<@Nullable Void> store(Consumer<AppendCallback> append) {
     BalanceRejectedException rejection = rejection();
     if (rejection != null) {
       return CompletableFuture.failedFuture(rejection);
     }
     CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
-    BalancePause.store(
-        catalog,
-        isPaused,
-        outcome -> {
-          if (outcome instanceof AppendOutcome.Applied) {
-            stored.complete(null);
-          } else if (outcome instanceof AppendOutcome.Unknown) {
-            // "Not the leader" would tell the caller that nothing was changed.
-            stored.completeExceptionally(
-                new BalanceRejectedException(
-                    "it is unknown whether the change was stored: repeat the command",
-                    /* isNotLeader= */ false));
-          } else {
-            stored.completeExceptionally(
-                new BalanceRejectedException(
-                    "the metadata group failed to store the change; try again",
-                    /* isNotLeader= */ true));
-          }
-        });
+    append.accept(outcome -> {
+      if (outcome instanceof AppendOutcome.Applied) {
+        stored.complete(null);
+      } else if (outcome instanceof AppendOutcome.Unknown) {
+        // "Not the leader" would tell the caller that nothing was changed.
+        stored.completeExceptionally(
+            new BalanceRejectedException(
+                "it is unknown whether the change was stored: repeat the command",
+                /* isNotLeader= */ false));
+      } else {
+        stored.completeExceptionally(
+            new BalanceRejectedException(
+                "the metadata group failed to store the change; try again",
+                /* isNotLeader= */ true));
+      }
+    });
     return stored;
   }
 }

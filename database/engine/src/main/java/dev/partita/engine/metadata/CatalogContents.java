@@ -43,6 +43,8 @@ final class CatalogContents {
   /** See {@link BalancePause}. */
   volatile boolean isBalancerPaused;
 
+  volatile long copyBytesPerSecond = CopyRate.DEFAULT_BYTES_PER_SECOND;
+
   /** See {@link AccessRecords}. Immutable. */
   volatile Map<String, byte[]> access = Map.of();
 
@@ -80,6 +82,7 @@ final class CatalogContents {
     contents.draft = contents.membership;
     contents.access = AccessRecords.load(store);
     BalancePause.read(store.get(ColumnFamily.META, BalancePause.KEY), contents);
+    CopyRate.read(store.get(ColumnFamily.META, CopyRate.KEY), contents);
     contents.readSettings(store.get(ColumnFamily.META, TableCatalog.SETTINGS_KEY), ids);
     contents.readSecret(store.get(ColumnFamily.META, TableCatalog.SECRET_KEY));
     return contents;

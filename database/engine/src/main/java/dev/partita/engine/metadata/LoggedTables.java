@@ -47,6 +47,7 @@ final class LoggedTables {
     contents.readSettings(changed.byKey.get(Bytes.wrap(TableCatalog.SETTINGS_KEY)), ids);
     contents.access = AccessRecords.changed(contents.access, changed.byKey);
     BalancePause.read(changed.byKey.get(Bytes.wrap(BalancePause.KEY)), contents);
+    CopyRate.read(changed.byKey.get(Bytes.wrap(CopyRate.KEY)), contents);
     contents.readSecret(changed.byKey.get(Bytes.wrap(TableCatalog.SECRET_KEY)));
   }
 

@@ -36,6 +36,7 @@ record NodeParts(
     NodeSettings settings,
     AtomicReference<LogBudget> currentBudget,
     LogRetention retention,
+    Downloads downloads,
     Peers peers,
     DataDirectory directory,
     Function<Path, ? extends WritableStore> storeOpener,

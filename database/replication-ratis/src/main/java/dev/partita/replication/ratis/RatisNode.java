@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.logging.Level;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -109,11 +110,13 @@ public final class RatisNode implements AutoCloseable {
     this.comparing = BrokenInvariants.scheduler("replication-compare", 1, fatalErrorHandler);
     this.electing = BrokenInvariants.scheduler("replication-elections", 1, fatalErrorHandler);
     RaftProperties properties = ServerProperties.of(settings);
+    LogRetention retention = new LogRetention(settings.budget(), diskSpace);
     this.parts =
         new NodeParts(
             settings,
             new AtomicReference<>(settings.budget()),
-            new LogRetention(settings.budget(), diskSpace),
+            retention,
+            new Downloads(diskSpace, retention::lentBytes, clock),
             peers,
             directory,
             storeOpener,
@@ -289,6 +292,12 @@ public final class RatisNode implements AutoCloseable {
   @Internal
   public void lendToLogs(long heapBytes) {
     parts.retention().lend(heapBytes);
+  }
+
+  /** Overrides {@link LogBudget#copyBytesPerSecond}. It is asked for each piece of a snapshot. */
+  @Internal
+  public void useCopyRate(LongSupplier bytesPerSecond) {
+    parts.downloads().useRate(bytesPerSecond);
   }
 
   long lentBytes() {

@@ -125,6 +125,10 @@ final class Repair {
     return worker != null;
   }
 
+  @Nullable SnapshotProgress progress() {
+    return node.downloads().progress(groupId);
+  }
+
   Path storeDirectory() {
     return replacement.storeDirectory();
   }
@@ -223,6 +227,7 @@ final class Repair {
   private synchronized boolean continues() {
     if (!isNeeded()) {
       idleSinceNanos = node.clock().monotonicNanos();
+      node.downloads().forget(groupId);
       worker = null;
     }
     return worker != null;

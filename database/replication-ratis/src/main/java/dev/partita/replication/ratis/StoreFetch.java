@@ -97,6 +97,7 @@ final class StoreFetch implements AutoCloseable {
    * not among them.
    *
    * @return the bytes of the data files that are missing
+   * @throws IOException also if they do not fit on the disk
    */
   long prepare() throws IOException {
     for (int number = 0; number < copy.files().size(); number++) {
@@ -122,8 +123,12 @@ final class StoreFetch implements AutoCloseable {
     missing.sort(
         Comparator.comparingInt((Integer number) -> name(number).length())
             .thenComparing(this::name));
-    fetchedBytes = 0;
     missingBytes = missing.stream().mapToLong(number -> copy.files().get(number).size()).sum();
+    String obstacle = node.downloads().begin(groupId, source.peer().id(), missingBytes);
+    if (obstacle != null) {
+      files.discard();
+      throw new IOException(obstacle);
+    }
     return missingBytes;
   }
 
@@ -191,7 +196,8 @@ final class StoreFetch implements AutoCloseable {
         for (ByteBuffer bytes = piece.asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
           advance(out.write(bytes));
         }
-        long nanos = (long) (1e9 * piece.size() / speedup / node.budget().copyBytesPerSecond());
+        long rate = node.downloads().bytesPerSecond(node.budget());
+        long nanos = (long) (1e9 * piece.size() / speedup / rate);
         LockSupport.parkNanos(start + nanos - node.clock().monotonicNanos());
       }
       out.force(true);
@@ -234,9 +240,13 @@ final class StoreFetch implements AutoCloseable {
   }
 
   private void advance(long bytes) {
+    if (missingBytes == 0) {
+      return;
+    }
     fetchedBytes += bytes;
+    node.downloads().advance(groupId, fetchedBytes);
     long now = node.clock().monotonicNanos();
-    if (missingBytes > 0 && now - reportedAtNanos >= REPORT_NANOS) {
+    if (now - reportedAtNanos >= REPORT_NANOS) {
       reportedAtNanos = now;
       LOGGER.info(
           "group {}: fetched {} of {} MiB of the snapshot",
@@ -249,6 +259,7 @@ final class StoreFetch implements AutoCloseable {
   /** Lets the source delete the files. It retains the log after them for one more minute. */
   @Override
   public void close() {
+    node.downloads().end(groupId);
     try {
       source.ask(new Request.Forget(copy.id()).encode(), RELEASE_TIMEOUT);
     } catch (IOException failed) {

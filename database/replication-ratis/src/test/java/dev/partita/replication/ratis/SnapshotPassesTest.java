@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -149,6 +150,32 @@ class SnapshotPassesTest {
     cluster.node(away).node.useBudget(budget(SLOW));
     awaitCaughtUp();
     assertTrue(isInStore(first), "the first file was fetched again");
+  }
+
+  @Test
+  void aSnapshotStartsOnlyOnceItFitsAndReportsItsProgress() {
+    cluster.network.setCut(away, true);
+    RatisLog log = cluster.start(away).log;
+    setFreeMebibytes(70);
+    cluster.network.setCut(away, false);
+    TestCluster.await(() -> hasProgress(log, pass -> pass.obstacle() != null));
+    assertEquals(List.of(), coldFiles("incoming"));
+    assertFalse(log.isShortOfSpace(), "the other groups take writes");
+    setFreeMebibytes(1_000);
+    cluster.node(away).node.useCopyRate(() -> 1 << 20);
+    TestCluster.await(() -> hasProgress(log, pass -> pass.secondsLeft() != null));
+    cluster.node(away).node.useCopyRate(() -> 1 << 30);
+    awaitCaughtUp();
+    TestCluster.await(() -> SnapshotProgress.of(log) == null);
+  }
+
+  private void setFreeMebibytes(long free) {
+    cluster.node(away).setFreeBytes(free << 20);
+  }
+
+  private static boolean hasProgress(RatisLog log, Predicate<SnapshotProgress> holds) {
+    SnapshotProgress pass = SnapshotProgress.of(log);
+    return pass != null && holds.test(pass);
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     more than working clocks explain
  * @param damagedFiles data files that failed to be read since the start; null if there is none
  * @param divergence why the replica is halted, or differs from others without a majority
+ * @param copy null unless the replica fetches a snapshot
  */
 public record ReplicaStatus(
     long group,
@@ -29,6 +30,7 @@ public record ReplicaStatus(
     @Name("TimeAheadMilliseconds") @Nullable Long timeAheadMillis,
     @Nullable Long damagedFiles,
     @Nullable String divergence,
+    @Nullable Copy copy,
     @Unknown Map<String, Object> unknown)
     implements JsonRecord {
 
@@ -42,6 +44,20 @@ public record ReplicaStatus(
     tree.putAll(JsonRecord.super.toTree());
     return tree;
   }
+
+  /**
+   * The current pass of a snapshot.
+   *
+   * @param secondsLeft null until a rate is known
+   * @param obstacle why it was not started
+   */
+  public record Copy(
+      String source,
+      long bytesCopied,
+      long bytesTotal,
+      @Nullable Long secondsLeft,
+      @Nullable String obstacle)
+      implements JsonRecord {}
 
   /**
    * The members that only a cluster reports. A node of format 2 reports no lag or repairs.
