@@ -6,7 +6,7 @@ import java.util.Locale;
 enum Dimension {
   /** Capacity units per second. They count for the node that leads the group. */
   LOAD,
-  /** Bytes of items. They count for every node that has a replica of the group. */
+  /** Bytes of items and streams. They count for every node that has a replica of the group. */
   BYTES;
 
   private static final String UNITS = "KMGTP";

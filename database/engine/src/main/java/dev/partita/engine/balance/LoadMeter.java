@@ -7,6 +7,7 @@ import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.PartitionMeter;
 import dev.partita.engine.capacity.Throttle.Access;
+import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.PartitionDescriptor;
@@ -53,7 +54,7 @@ public final class LoadMeter {
   private final Supplier<List<Long>> nodeBusyNanos;
   private Map<Integer, Watched> watched = new HashMap<>();
 
-  private record Live(int tableId, PartitionId id) {}
+  private record Live(int tableId, PartitionId id, boolean hasStream) {}
 
   /** The histories of a replica's partitions, since it began or ceased to lead. */
   private static final class Watched {
@@ -122,10 +123,12 @@ public final class LoadMeter {
     Map<ReplicationGroupId, List<Live>> byGroup = new HashMap<>();
     for (TableDescriptor table : catalog.allTables().values()) {
       for (PartitionMap map : table.maps()) {
+        boolean hasStream =
+            map.tableId() == table.tableId() && !table.derived().streams().isEmpty();
         for (PartitionPlacement placement : map.partitions()) {
           byGroup
               .computeIfAbsent(placement.group(), _ -> new ArrayList<>())
-              .add(new Live(map.tableId(), placement.partition()));
+              .add(new Live(map.tableId(), placement.partition(), hasStream));
         }
       }
     }
@@ -181,7 +184,7 @@ public final class LoadMeter {
     for (Live partition : live) {
       LoadHistory history = watch.histories.getOrDefault(partition.id(), new LoadHistory(0, 0));
       PartitionCounters counters = watch.leads ? group.counters(partition.id()) : null;
-      long size = counters == null ? 0 : bytes(counters);
+      long size = counters == null ? 0 : bytes(counters) + streamBytes(group, partition);
       boolean divides = counters != null && counters.itemCount() > 1;
       parts.add(
           new Part(
@@ -204,6 +207,15 @@ public final class LoadMeter {
   private static long bytes(PartitionCounters counters) {
     return counters.itemBytes()
         + counters.localIndexes().stream().mapToLong(index -> index.rowBytes()).sum();
+  }
+
+  /**
+   * The records of a moved or split partition stay behind until they expire. They count for no
+   * partition, or the balancer would go on moving others out of their group.
+   */
+  private static long streamBytes(ReplicationGroup group, Live partition) {
+    ChangeLogState log = partition.hasStream() ? group.changeLog(partition.id()) : null;
+    return log == null ? 0 : group.changeBytesAfter(partition.id(), log.trimmedThrough());
   }
 
   private List<NodeId> voters(ReplicationGroup group) {

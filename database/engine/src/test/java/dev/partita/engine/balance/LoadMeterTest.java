@@ -19,6 +19,7 @@ import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.metadata.DerivedData;
 import dev.partita.engine.metadata.MemoryNode;
+import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.move.PartitionMoves;
@@ -27,6 +28,7 @@ import dev.partita.engine.placement.GroupHosts;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.DecimalNumber;
 import dev.partita.model.Item;
+import dev.partita.model.api.StreamViewType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +130,21 @@ class LoadMeterTest {
     assertEquals(bytes, replica.bytes());
     assertEquals(1_000, replica.load(), 100);
     assertTrue(replica.parts().size() <= 2 * NodeReport.LISTED);
+  }
+
+  @Test
+  void theRecordsOfAStreamCountForItsPartition() {
+    StreamDescriptor stream = node.stream(StreamViewType.NEW_AND_OLD_IMAGES);
+    TableDescriptor table = node.create("table", 1, DerivedData.NONE.withStreams(List.of(stream)));
+    AttributeValue key = new AttributeValue.StringValue("p");
+    AttributeValue number = new AttributeValue.NumberValue(DecimalNumber.of(1));
+    AttributeValue text = new AttributeValue.StringValue("x".repeat(1_000));
+    for (int version = 0; version < 100; version++) {
+      node.putItem(table, Item.of(Map.of("p", key, "c", number, "v" + version, text)));
+    }
+    Replica replica = meter.report(List.of(1), 1_000).replicas().getFirst();
+    assertEquals(220_000, (double) replica.bytes(), 20_000);
+    assertEquals(replica.bytes(), replica.parts().getFirst().bytes());
   }
 
   @Test
