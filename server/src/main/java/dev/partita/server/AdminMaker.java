@@ -138,7 +138,8 @@ record AdminMaker(
             link == null ? region.catalog()::format : () -> link.format(region.catalog()),
             region.flows().moves(),
             region.groups().changes(),
-            link == null ? null : link.balancer()));
+            link == null ? null : link.balancer(),
+            () -> link == null ? null : link.groupsWithoutSpace()));
     RegionSettings others = configuration.regions();
     commands.add(
         new RegionRoutes(

@@ -75,6 +75,7 @@ final class ClusterLink {
   private volatile @Nullable LeaderTransfer transfer;
   private @Nullable TableNews news;
   private @Nullable Balancer balancer;
+  private @Nullable PlacementKeeper keeper;
 
   /** Starts {@code network}, and waits until this node has founded or joined its cluster. */
   ClusterLink(NodeBasics basics, DataDirectory directory, PeerNetwork network)
@@ -256,18 +257,25 @@ final class ClusterLink {
         new LeaderTransfer(
             cluster.node(), catalog::membership, replicas::members, network, basics.clock());
     links.start(() -> groups.groups().all().stream().anyMatch(ReplicationGroup::isLeading));
-    new PlacementKeeper(
+    keeper =
+        new PlacementKeeper(
             cluster.node(),
             catalog,
             replicas,
             peers::isReachable,
+            started::measureDisks,
             basics.scheduler(),
             background,
             basics.clock(),
             PlacementSettings.DEFAULT
                 .replacingAfter(cluster.replaceAfter())
-                .calmAtMost(basics.configuration().balance().after()))
-        .start();
+                .calmAtMost(basics.configuration().balance().after()));
+    keeper.start();
+  }
+
+  /** As {@link PlacementKeeper#groupsWithoutSpace}. */
+  @Nullable List<Integer> groupsWithoutSpace() {
+    return keeper == null ? null : keeper.groupsWithoutSpace();
   }
 
   Readiness readiness(DataGroups groups) {

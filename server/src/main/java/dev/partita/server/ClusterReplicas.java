@@ -3,6 +3,8 @@ package dev.partita.server;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.placement.GroupMembers;
 import dev.partita.engine.placement.LocalReplicas;
+import dev.partita.replication.ratis.RatisLog;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,17 @@ final class ClusterReplicas implements LocalReplicas {
   @Override
   public int incarnation() {
     return stores.incarnation();
+  }
+
+  @Override
+  public OptionalLong freeBytes() {
+    return stores.freeBytes();
+  }
+
+  @Override
+  public long storedBytes(int group) {
+    RatisLog log = stores.logs().get(group);
+    return log == null ? 0 : log.store().storedBytes();
   }
 
   /** Has other nodes lead what this node leads, before it stops. */

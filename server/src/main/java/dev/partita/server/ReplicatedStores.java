@@ -33,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +61,7 @@ final class ReplicatedStores implements GroupStores {
   private final Member self;
   private final Limits limits;
   private final FileShares files;
+  private final DiskSpace diskSpace;
 
   /** So many logs get an equal share of the memory; further ones get the smallest. */
   private volatile int shares;
@@ -106,6 +108,7 @@ final class ReplicatedStores implements GroupStores {
             address.id().text(), access.seat().incarnation(), address.host(), address.logPort());
     this.link = link;
     this.limits = limits;
+    this.diskSpace = diskSpace;
     int stored = directory.replicationGroupIds().size();
     this.shares = Math.max(SHARES_MIN, stored);
     this.files = new FileShares(limits.filesMax, Math.max(stored, limits.groupsExpected + 1));
@@ -239,6 +242,14 @@ final class ReplicatedStores implements GroupStores {
   /** As {@link RatisNode#compare}. */
   ComparisonResult compare(int groupId) throws InterruptedException {
     return node.compare(groupId);
+  }
+
+  /** The free space above the watermark; empty if the file system does not tell. */
+  OptionalLong freeBytes() {
+    OptionalLong free = diskSpace.freeBytes();
+    return free.isEmpty()
+        ? free
+        : OptionalLong.of(Math.max(0, free.getAsLong() - diskSpace.watermarkBytes()));
   }
 
   int incarnation() {

@@ -154,8 +154,7 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     }
     List<String> names = members.stream().map(node -> node.id().text()).toList();
     HealthVerdict health = new HealthVerdict(healths, names, silent);
-    ClusterVerdict verdict = ClusterVerdict.of(parts.catalog().membership(), replicas);
-    verdict = SpaceVerdict.add(verdict, statuses.values());
+    ClusterVerdict verdict = judgeReplicas(replicas, statuses, ofLeader.spaceShortage());
     verdict = DiskVerdict.add(verdict, parts.catalog().membership(), replicas.keySet(), full);
     full.removeAll(silent);
     verdict = health.addLinks(verdict, full);
@@ -178,6 +177,15 @@ final class ClusterStatusCommand implements AdminCommand.Action {
             .toList(),
         verdict.nextStep(),
         uncertainty == null ? tolerance(replicas) : unknownTolerance(members, uncertainty));
+  }
+
+  private ClusterVerdict judgeReplicas(
+      Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas,
+      Map<NodeId, NodeStatus> statuses,
+      Activity.@Nullable SpaceShortage shortage) {
+    ClusterVerdict verdict =
+        ClusterVerdict.of(parts.catalog().membership(), replicas, shortage != null);
+    return SpaceVerdict.add(verdict, statuses.values(), shortage);
   }
 
   private ClusterReport.Tolerance tolerance(

@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.BalanceRejectedException;
 import dev.partita.engine.balance.BalanceStatus;
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +57,7 @@ public final class GrowthRoutes {
   private final PartitionMoves moves;
   private final GroupChanges groups;
   private final @Nullable Balancer balancer;
+  private final Supplier<@Nullable List<Integer>> groupsWithoutSpace;
 
   /**
    * Creates the routes of one region.
@@ -68,6 +71,19 @@ public final class GrowthRoutes {
       PartitionMoves moves,
       GroupChanges groups,
       @Nullable Balancer balancer) {
+    this(parts, format, moves, groups, balancer, () -> null);
+  }
+
+  /** The same, and reports the groups that placement finds no disk space for. */
+  @Internal
+  public GrowthRoutes(
+      NodeParts parts,
+      IntSupplier format,
+      PartitionMoves moves,
+      GroupChanges groups,
+      @Nullable Balancer balancer,
+      Supplier<@Nullable List<Integer>> groupsWithoutSpace) {
+    this.groupsWithoutSpace = groupsWithoutSpace;
     this.parts = parts;
     this.catalog = parts.catalog();
     this.format = format;
@@ -125,10 +141,15 @@ public final class GrowthRoutes {
     }
     List<Move> running = moves.progress().stream().map(GrowthRoutes::of).toList();
     if (balancer == null) {
-      return new Activity(running, null, null, Map.of());
+      return new Activity(running, null, null, null, Map.of());
     }
     BalanceStatus status = balancer.status();
-    return new Activity(running, status.state().name(), status.detail(), Map.of());
+    List<Integer> waiting = groupsWithoutSpace.get();
+    Activity.SpaceShortage shortage =
+        waiting == null
+            ? null
+            : new Activity.SpaceShortage(waiting.stream().map(Integer::longValue).toList());
+    return new Activity(running, status.state().name(), status.detail(), shortage, Map.of());
   }
 
   private MoveHistory history() throws AdminException {
@@ -143,6 +164,11 @@ public final class GrowthRoutes {
     PartitionId partition = new PartitionId(parameters.id(PARTITION));
     ReplicationGroupId target = group(parameters);
     TableDescriptor table = Tables.serving(catalog, parameters.text(TABLE));
+    NodeId crowded =
+        balancer == null ? null : balancer.withoutSpace(partition.value(), target.value());
+    if (crowded != null) {
+      throw new AdminException(CONFLICT, "node " + crowded + " has no disk space for the move");
+    }
     answer(
         moves.start(table.name(), PartitionList.mapOf(table, partition), partition, target),
         reply,

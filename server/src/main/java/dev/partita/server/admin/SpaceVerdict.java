@@ -1,11 +1,13 @@
 package dev.partita.server.admin;
 
+import dev.partita.server.admin.response.Activity;
 import dev.partita.server.admin.response.NodeStatus;
 import dev.partita.server.admin.response.ReplicaStatus;
 import dev.partita.server.health.ClusterVerdict;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the repairs that wait for disk space to a {@link ClusterVerdict}. */
 final class SpaceVerdict {
@@ -14,8 +16,16 @@ final class SpaceVerdict {
 
   private SpaceVerdict() {}
 
-  static ClusterVerdict add(ClusterVerdict verdict, Collection<NodeStatus> statuses) {
+  static ClusterVerdict add(
+      ClusterVerdict verdict,
+      Collection<NodeStatus> statuses,
+      Activity.@Nullable SpaceShortage shortage) {
     List<String> problems = new ArrayList<>();
+    for (long group : shortage == null ? List.<Long>of() : shortage.groups()) {
+      problems.add(
+          "group %d needs a replica on another node, but no suitable one has the disk space"
+              .formatted(group));
+    }
     for (NodeStatus node : statuses) {
       for (ReplicaStatus replica : node.groups()) {
         ReplicaStatus.Copy copy = replica.copy();

@@ -1,5 +1,6 @@
 package dev.partita.server.health;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.GroupStatus;
@@ -36,6 +37,13 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   /** Judges the replicas, by node and group, of the nodes that responded. */
   public static ClusterVerdict of(
       Membership membership, Map<NodeId, Map<Integer, Replica>> reports) {
+    return of(membership, reports, /* isShortOfSpace= */ false);
+  }
+
+  /** The same; while disks hold placement back, no further moves are expected. */
+  @Internal
+  public static ClusterVerdict of(
+      Membership membership, Map<NodeId, Map<Integer, Replica>> reports, boolean isShortOfSpace) {
     List<String> problems = new ArrayList<>();
     List<String> down =
         membership.members().stream()
@@ -46,7 +54,9 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
     down.forEach(node -> problems.add("node " + node + " does not respond"));
     boolean isAvailable = true;
     boolean hasQuorums = true;
-    Map<Integer, Placement> placements = new TreeMap<>(placements(membership, reports.keySet()));
+    Map<Integer, Placement> placements =
+        new TreeMap<>(
+            isShortOfSpace ? membership.placements() : placements(membership, reports.keySet()));
     for (Map.Entry<Integer, Placement> placed : placements.entrySet()) {
       int group = placed.getKey();
       if (membership.state(group) == GroupStatus.State.FOUNDING) {
@@ -89,7 +99,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
           });
     }
     if (problems.isEmpty()) {
-      return ofPlacements(membership, placements);
+      return ofPlacements(membership, placements, isShortOfSpace ? "limits" : "replica limit");
     }
     return new ClusterVerdict(
         isAvailable ? "degraded" : "unavailable",
@@ -111,7 +121,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
 
   /** The verdict if every replica is where it is placed: the placements may still lack some. */
   private static ClusterVerdict ofPlacements(
-      Membership membership, Map<Integer, Placement> placements) {
+      Membership membership, Map<Integer, Placement> placements, String limit) {
     long active =
         membership.members().stream()
             .filter(node -> node.state() == ClusterNode.State.ACTIVE)
@@ -121,15 +131,15 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
       int replicas = placement.nodes().size();
       if (replicas < Math.min(3, active) && membership.state(group) != GroupStatus.State.FOUNDING) {
         problems.add(
-            "group %d has only %d replicas: the other nodes are at their replica limit"
-                .formatted(group, replicas));
+            "group %d has only %d replicas: the other nodes are at their %s"
+                .formatted(group, replicas, limit));
       }
     });
     if (!problems.isEmpty()) {
       return new ClusterVerdict(
           "degraded", problems, "add a node or retire groups, and stop no node until then");
     }
-    List<String> zoneProblems = zoneProblems(membership, placements);
+    List<String> zoneProblems = zoneProblems(membership, placements, limit);
     if (!zoneProblems.isEmpty()) {
       return Zones.apply(membership)
           ? new ClusterVerdict(
@@ -159,7 +169,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   }
 
   private static List<String> zoneProblems(
-      Membership membership, Map<Integer, Placement> placements) {
+      Membership membership, Map<Integer, Placement> placements, String limit) {
     List<String> problems = new ArrayList<>();
     if (Zones.areEnough(membership)) {
       placements.forEach((group, placement) -> {
@@ -168,8 +178,8 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
                 placement.nodes().stream().map(membership::find).filter(Objects::nonNull).toList());
         if (zone != null && membership.state(group) != GroupStatus.State.FOUNDING) {
           problems.add(
-              "group %d depends on zone %s: the nodes of other zones are at their replica limit"
-                  .formatted(group, zone));
+              "group %d depends on zone %s: the nodes of other zones are at their %s"
+                  .formatted(group, zone, limit));
         }
       });
     }

@@ -61,6 +61,7 @@ final class BalanceLoop {
   /** Null if none is being taken. */
   private @Nullable CompletableFuture<Survey> survey;
 
+  private volatile @Nullable Survey lastSurvey;
   private boolean isFirstLook = true;
   private long roundMillis;
 
@@ -86,6 +87,11 @@ final class BalanceLoop {
 
   BalanceStatus status() {
     return status;
+  }
+
+  /** Null before the first round. */
+  @Nullable Survey lastSurvey() {
+    return lastSurvey;
   }
 
   private long nowMillis() {
@@ -163,6 +169,7 @@ final class BalanceLoop {
   }
 
   private synchronized void act(Survey taken, boolean hadPending) {
+    lastSurvey = taken;
     if (hadPending) {
       return; // The survey has kept the samples of the nodes regular.
     }
@@ -213,6 +220,10 @@ final class BalanceLoop {
   private @Nullable BalanceStatus obstacle(ClusterLoad load) {
     if (load.groups().stream().anyMatch(GroupLoad::isBusy)) {
       return new BalanceStatus(State.BALANCING, "partitions are being moved or split");
+    }
+    NodeId crowded = persistence.withoutSpace();
+    if (crowded != null) {
+      return new BalanceStatus(State.WAITING, "node " + crowded + " has no disk space for a move");
     }
     if (backoffs.isWaiting()) {
       return new BalanceStatus(State.WAITING, "a step has failed and is not retried yet");

@@ -5,6 +5,7 @@ import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.metadata.CopyRate;
 import dev.partita.engine.metadata.TableCatalog;
@@ -104,6 +105,25 @@ public final class Balancer {
     Rounds rounds = runner.current();
     // Before the task of a leadership exists, there is no history to take into account.
     return (rounds == null ? new BalanceLoop(parts, () -> true) : rounds.loop).dryRun();
+  }
+
+  /** Asks all nodes about their disks; they cannot tell before format 6. */
+  @Internal
+  public CompletableFuture<DiskUse> measureDisks() {
+    if (catalog.format() < BalancePause.FORMAT) {
+      return CompletableFuture.completedFuture(DiskUse.NONE);
+    }
+    long periodMillis = parts.settings().periodMillis();
+    return Survey.take(catalog.membership(), catalog.groupCount(), parts.source(), periodMillis)
+        .thenApply(Survey::disks);
+  }
+
+  /** A node of {@code target} that had no space for a partition in the last round, or null. */
+  @Internal
+  public @Nullable NodeId withoutSpace(long partition, int target) {
+    Rounds rounds = runner.current();
+    Survey last = rounds == null ? null : rounds.loop.lastSurvey();
+    return last == null ? null : last.withoutSpace(partition, target);
   }
 
   /** What the balancer does; meaningful on the metadata leader. */

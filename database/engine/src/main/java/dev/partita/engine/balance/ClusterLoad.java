@@ -1,6 +1,7 @@
 package dev.partita.engine.balance;
 
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.Membership;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,8 @@ record ClusterLoad(
     int initialGroups,
     List<Node> nodes,
     List<GroupLoad> groups,
-    Map<Integer, Exclusion> excluded) {
+    Map<Integer, Exclusion> excluded,
+    DiskUse disks) {
 
   /** A degraded group. Without a {@code leader}, its size and load are unknown. */
   record Exclusion(@Nullable NodeId leader) {}

@@ -5,6 +5,8 @@ import dev.partita.engine.balance.Backoffs.Subject;
 import dev.partita.engine.balance.NodeReport.Part;
 import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskUse;
+import dev.partita.engine.membership.DiskUse.Disk;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
@@ -30,6 +32,7 @@ final class ClusterView {
   private final Backoffs backoffs;
   private final Map<Integer, Sum> sums = new HashMap<>();
   private final Set<Integer> busy = new HashSet<>();
+  private final Map<NodeId, Long> coming = new HashMap<>();
 
   /** What the replicas of a group have reported together. */
   private static final class Sum {
@@ -106,6 +109,8 @@ final class ClusterView {
     Sum source = sums.get(move.source().value());
     Sum target = sums.get(move.target().value());
     if (source != null && target != null && move.phase() != MovePhase.ABANDONING) {
+      long left = Math.max(0, move.bytesTotal() - move.bytesCopied());
+      survey.nodes(move.target().value()).forEach(node -> coming.merge(node, left, Long::sum));
       Part part = source.parts.remove(move.partition().value());
       if (part != null) {
         source.bytes -= part.bytes();
@@ -162,7 +167,19 @@ final class ClusterView {
               sum.isMeasured && !changed.contains(group),
               backoffs.holds(Subject.TARGET, group)));
     }
-    return new ClusterLoad(survey.membership, catalog.groupCount(), nodes, groups, excluded);
+    return new ClusterLoad(
+        survey.membership, catalog.groupCount(), nodes, groups, excluded, disks());
+  }
+
+  /** What running moves have yet to copy counts as used. */
+  private DiskUse disks() {
+    DiskUse reported = survey.disks();
+    Map<NodeId, Disk> disks = new HashMap<>(reported.disks());
+    coming.forEach((node, bytes) ->
+        disks.computeIfPresent(
+            node,
+            (_, disk) -> new Disk(disk.sizeBytes(), disk.usedBytes() + bytes, disk.complete())));
+    return new DiskUse(disks, reported.groupBytes(), reported.silent());
   }
 
   private List<PartitionLoad> movable(Sum sum) {

@@ -5,6 +5,7 @@ import static dev.partita.engine.balance.Dimension.LOAD;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
@@ -58,6 +59,7 @@ final class Draft {
   final int activeNodes;
 
   private final Membership membership;
+  private final DiskUse disks;
   private final Map<NodeId, Host> hostsById = new HashMap<>();
 
   /** By dimension: the sum over all groups. */
@@ -70,10 +72,12 @@ final class Draft {
   private final List<Layout> layouts = new ArrayList<>();
   private int lastGroup;
   private int keptGroups;
+  private @Nullable NodeId withoutSpace;
 
   Draft(ClusterLoad cluster, BalanceSettings settings) {
     this.settings = settings;
     this.membership = cluster.membership();
+    this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
     for (ClusterLoad.Node node : cluster.nodes()) {
       Host host = new Host(node, Objects.requireNonNull(membership.find(node.id())).zone());
@@ -153,12 +157,35 @@ final class Draft {
    */
   private List<Layout> layouts() {
     if (layouts.isEmpty()) {
-      layouts.add(new Layout(membership, hostsById.keySet()));
+      layouts.add(new Layout(membership, hostsById.keySet(), disks));
       if (hosts.size() < activeNodes) {
         layouts.add(new Layout(membership, active));
       }
     }
     return layouts;
+  }
+
+  /** Whether the disks of a group have space for {@code bytes} more. */
+  boolean fitsDisks(Bin bin, double bytes, DiskUse.Fill fill) {
+    for (Host host : disks.disks().isEmpty() ? List.<Host>of() : bin.hosts) {
+      if (!layout().fits(host.id, (long) bytes, fill)) {
+        withoutSpace = host.id;
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Counts {@code bytes} that move into a group. */
+  void reserveDisks(Bin bin, double bytes) {
+    if (!disks.disks().isEmpty()) {
+      bin.hosts.forEach(host -> layout().reserve(host.id, (long) bytes));
+    }
+  }
+
+  /** The last node whose disk has ruled out a partition move; null if none has. */
+  @Nullable NodeId withoutSpace() {
+    return withoutSpace;
   }
 
   /** Whether the placement plan accepts that a replica moves. */

@@ -5,6 +5,7 @@ import static dev.partita.engine.balance.Dimension.LOAD;
 
 import dev.partita.engine.balance.Imbalance.Kind;
 import dev.partita.engine.balance.Imbalance.Severity;
+import dev.partita.engine.membership.DiskUse.Fill;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -70,6 +71,7 @@ final class GroupSizes {
     for (Bin source : sources) {
       PartitionLoad partition = source.partitions.getFirst();
       targets.stream()
+          .filter(target -> draft.fitsDisks(target, (double) partition.bytes(), Fill.NEEDED))
           .limit(TARGETS_COMPARED)
           .max(
               Comparator.comparingDouble(
@@ -103,9 +105,18 @@ final class GroupSizes {
       return;
     }
     sources.sort(Comparator.comparingDouble(bin -> -bin.amount(dimension)));
+    // Groups on disks that can take nothing would hide the others, and prevent new ones.
+    double smallest =
+        sources.stream()
+            .flatMap(bin -> bin.partitions.stream())
+            .mapToDouble(BYTES::of)
+            .filter(bytes -> bytes > 0)
+            .min()
+            .orElse(0);
     List<Bin> roomy =
         draft.bins.stream()
             .filter(bin -> !bin.isDraining() && room(BYTES, bin) > 0 && room(dimension, bin) > 0)
+            .filter(bin -> draft.fitsDisks(bin, smallest, Fill.NEEDED))
             .toList();
     addGroups(dimension, sources, roomy);
     Deque<Bin> targets = emptiest(roomy.stream().filter(Bin::isFree).toList(), dimension);
@@ -146,6 +157,7 @@ final class GroupSizes {
           double amount = dimension == LOAD ? load : bytes;
           return Transfer.fits(draft, BYTES, source, target, bytes)
                   && Transfer.fits(draft, dimension, source, target, amount)
+                  && draft.fitsDisks(target, bytes, Fill.NEEDED)
               ? amount * (gap - amount)
               : 0;
         });

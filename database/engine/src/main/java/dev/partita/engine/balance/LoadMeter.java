@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +116,11 @@ public final class LoadMeter {
     }
     watched = next;
     return new NodeReport(
-        Runtime.getRuntime().availableProcessors(), isShortOfSpace, hasHeadroom, reported);
+        Runtime.getRuntime().availableProcessors(),
+        isShortOfSpace,
+        hasHeadroom,
+        replicas == null ? OptionalLong.empty() : replicas.freeBytes(),
+        reported);
   }
 
   /** From the catalog, because a follower would have to read and decode all its descriptors. */
@@ -199,6 +204,7 @@ public final class LoadMeter {
         watch.leads ? voters(group) : List.of(),
         watch.leads || group.millisBehind() <= CAUGHT_UP_MILLIS,
         bytes,
+        replicas == null ? 0 : replicas.storedBytes(group.id().value()),
         load,
         watch.looks > LoadHistory.SAMPLES_MIN && youngLoad <= NEGLIGIBLE * load,
         listed(parts, watch.leads));

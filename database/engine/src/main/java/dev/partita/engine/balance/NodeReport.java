@@ -4,15 +4,21 @@ import dev.partita.base.NodeId;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * What a node tells the balancer. The bytes are listed in {@code docs/internals/formats.md}.
  *
  * @param hasHeadroom see {@link Headroom}; false for nodes that do not measure it
+ * @param freeBytes above the disk's watermark; empty for nodes that do not report it
  * @param replicas those that were asked for and exist
  */
 record NodeReport(
-    int processors, boolean isShortOfSpace, boolean hasHeadroom, List<Replica> replicas) {
+    int processors,
+    boolean isShortOfSpace,
+    boolean hasHeadroom,
+    OptionalLong freeBytes,
+    List<Replica> replicas) {
   /** A replica lists this many of its busiest partitions, and as many of its largest. */
   static final int LISTED = 32;
 
@@ -27,6 +33,9 @@ record NodeReport(
   private static final int REPLICA = 3;
   private static final int HEADROOM = 4;
 
+  /** One more than the free bytes, so that 0 stands for unknown. */
+  private static final int FREE = 5;
+
   private static final int ID = 1;
   private static final int BYTES = 2;
   private static final int LOAD = 3;
@@ -35,6 +44,7 @@ record NodeReport(
   private static final int MEASURED = 6;
   private static final int PART = 7;
   private static final int LEADS = 8;
+  private static final int STORED = 9;
   private static final int MAP = 4;
   private static final int DIVIDES_LOAD = 5;
   private static final int DIVIDES_BYTES = 6;
@@ -43,6 +53,7 @@ record NodeReport(
    * A replica of a data group.
    *
    * @param voters known only to the leader, like the sizes
+   * @param storedBytes on disk, known to every replica; 0 if it is not reported
    * @param load served by this replica; followers serve eventually consistent reads
    * @param isMeasured whether the load rests on enough samples
    */
@@ -52,6 +63,7 @@ record NodeReport(
       List<NodeId> voters,
       boolean isCaughtUp,
       long bytes,
+      long storedBytes,
       double load,
       boolean isMeasured,
       List<Part> parts) {}
@@ -70,7 +82,8 @@ record NodeReport(
         new FieldWriter()
             .integer(PROCESSORS, processors)
             .integer(SHORT_OF_SPACE, bit(isShortOfSpace))
-            .integer(HEADROOM, bit(hasHeadroom));
+            .integer(HEADROOM, bit(hasHeadroom))
+            .integer(FREE, freeBytes.orElse(-1) + 1);
     replicas.forEach(replica -> fields.nested(REPLICA, encode(replica)));
     return fields.toRecord();
   }
@@ -80,6 +93,7 @@ record NodeReport(
         new FieldWriter()
             .integer(ID, replica.group)
             .integer(BYTES, replica.bytes)
+            .integer(STORED, replica.storedBytes)
             .integer(LOAD, Math.round(replica.load * LOAD_SCALE))
             .integer(CAUGHT_UP, bit(replica.isCaughtUp))
             .integer(MEASURED, bit(replica.isMeasured))
@@ -102,10 +116,12 @@ record NodeReport(
   /** Reads what {@link #encode} wrote; throws if it is malformed. */
   static NodeReport decode(byte[] record) {
     FieldReader fields = FieldReader.ofRecord(record);
+    long free = fields.integer(FREE, 0);
     return new NodeReport(
         (int) fields.integer(PROCESSORS, 1),
         flag(fields, SHORT_OF_SPACE),
         flag(fields, HEADROOM),
+        free > 0 ? OptionalLong.of(free - 1) : OptionalLong.empty(),
         fields.nested(REPLICA).stream().map(NodeReport::replica).toList());
   }
 
@@ -116,6 +132,7 @@ record NodeReport(
         fields.texts(VOTER).stream().map(NodeId::new).toList(),
         flag(fields, CAUGHT_UP),
         fields.integer(BYTES, 0),
+        fields.integer(STORED, 0),
         fields.integer(LOAD, 0) / LOAD_SCALE,
         flag(fields, MEASURED),
         fields.nested(PART).stream().map(NodeReport::part).toList());

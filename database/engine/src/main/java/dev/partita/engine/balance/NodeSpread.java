@@ -6,6 +6,7 @@ import static dev.partita.engine.balance.Draft.MILD;
 
 import dev.partita.engine.balance.Imbalance.Kind;
 import dev.partita.engine.balance.Imbalance.Severity;
+import dev.partita.engine.membership.DiskUse.Fill;
 import dev.partita.engine.membership.Layout;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -245,6 +246,9 @@ final class NodeSpread {
         && !source.leader().equals(target.leader())
         && draft.addedExcess(source.leader(), -load) + draft.addedExcess(target.leader(), load)
             > 0) {
+      return 0;
+    }
+    if (!draft.fitsDisks(target, bytes, isLoad ? Fill.NEEDED : Fill.SPREAD)) {
       return 0;
     }
     double other =

@@ -1,11 +1,13 @@
 package dev.partita.engine.balance;
 
+import dev.partita.base.NodeId;
 import dev.partita.engine.balance.Imbalance.Severity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the planner act only on imbalances that have lasted. One is due once it has been severe
@@ -19,6 +21,7 @@ final class Persistence {
   private final Map<Imbalance, Long> severeSince = new HashMap<>();
   private final Set<Imbalance> due = new HashSet<>();
   private long seenMillis;
+  private @Nullable NodeId withoutSpace;
 
   Persistence(BalanceSettings settings) {
     this.settings = settings;
@@ -39,6 +42,7 @@ final class Persistence {
         severeSince.clear();
       }
     }
+    withoutSpace = planner.withoutSpace();
     return steps;
   }
 
@@ -67,6 +71,11 @@ final class Persistence {
         .entrySet()
         .removeIf(one -> one.getValue() == Severity.MILD && !due.contains(one.getKey()));
     return planner.plan(present.keySet());
+  }
+
+  /** A node whose disk has ruled out a step of the last round; null if none has. */
+  @Nullable NodeId withoutSpace() {
+    return withoutSpace;
   }
 
   /** Whether a severe imbalance is not due yet. */

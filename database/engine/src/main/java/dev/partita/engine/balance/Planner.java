@@ -1,11 +1,13 @@
 package dev.partita.engine.balance;
 
+import dev.partita.base.NodeId;
 import dev.partita.engine.balance.Imbalance.Severity;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what the balancer does. It is pure: the same input gives the same result.
@@ -32,6 +34,11 @@ final class Planner {
   /** What is out of balance before the round. */
   Map<Imbalance, Severity> imbalances() {
     return Collections.unmodifiableMap(imbalances);
+  }
+
+  /** A node whose disk has ruled out a step; null if none has. */
+  @Nullable NodeId withoutSpace() {
+    return draft.withoutSpace();
   }
 
   /**

@@ -3,15 +3,19 @@ package dev.partita.engine.balance;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus.State;
+import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -102,6 +106,50 @@ final class Survey {
       }
     }
     return null;
+  }
+
+  /** The disks and the sizes of the groups. An older node reports only the items that it leads. */
+  DiskUse disks() {
+    Map<NodeId, DiskUse.Disk> disks = new HashMap<>();
+    Map<Integer, Long> stored = new HashMap<>();
+    Map<Integer, Long> sizes = new HashMap<>();
+    reports.forEach((node, report) -> {
+      long used = 0;
+      Set<Integer> complete = new HashSet<>();
+      for (Replica replica : report.replicas()) {
+        used += replica.storedBytes();
+        sizes.merge(replica.group(), Math.max(replica.bytes(), replica.storedBytes()), Math::max);
+        if (replica.isCaughtUp()) {
+          complete.add(replica.group());
+          if (replica.storedBytes() > 0) {
+            stored.merge(replica.group(), replica.storedBytes(), Math::max);
+          }
+        }
+      }
+      if (report.freeBytes().isPresent()) {
+        disks.put(node, new DiskUse.Disk(used + report.freeBytes().getAsLong(), used, complete));
+      }
+    });
+    // Items are counted uncompressed, so the files of a current replica are the better measure.
+    sizes.putAll(stored);
+    return new DiskUse(disks, sizes, Set.copyOf(missing()));
+  }
+
+  /** A node of {@code target} that has no space for a partition; null if none is known. */
+  @Nullable NodeId withoutSpace(long partition, int target) {
+    long bytes =
+        reports.values().stream()
+            .flatMap(report -> report.replicas().stream())
+            .flatMap(replica -> replica.parts().stream())
+            .filter(part -> part.id() == partition)
+            .mapToLong(NodeReport.Part::bytes)
+            .max()
+            .orElse(0);
+    Layout layout = new Layout(membership, List.of(), disks());
+    return nodes(target).stream()
+        .filter(node -> hasReported(node) && !layout.fits(node, bytes, DiskUse.Fill.NEEDED))
+        .findFirst()
+        .orElse(null);
   }
 
   boolean hasReported(NodeId node) {

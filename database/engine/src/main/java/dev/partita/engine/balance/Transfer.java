@@ -89,6 +89,7 @@ record Transfer(
     }
     source.add(-share * LOAD.of(partition), -share * BYTES.of(partition));
     target.add(share * LOAD.of(partition), share * BYTES.of(partition));
+    draft.reserveDisks(target, share * BYTES.of(partition));
     source.isTaken = true;
     target.isTaken = true;
   }

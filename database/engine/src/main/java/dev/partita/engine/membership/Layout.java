@@ -1,6 +1,8 @@
 package dev.partita.engine.membership;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
+import dev.partita.engine.membership.DiskUse.Fill;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Placements that are being edited, indexed by node, and the rules that every edit must follow:
- * zones, replica limits and even counts. {@link PlacementPlan} and the balancer both edit through
- * it. Not thread-safe.
+ * zones, replica limits, disk space and even counts. {@link PlacementPlan} and the balancer both
+ * edit through it. Not thread-safe.
  */
 public final class Layout {
   /** The replicas of a data group. */
@@ -27,6 +29,7 @@ public final class Layout {
   private static final int METADATA_VOTERS_MAX = 5;
 
   private final Membership membership;
+  private final DiskUse disks;
   private final Map<Integer, Placement> placements;
   private final Map<NodeId, Holder> holders = new HashMap<>();
 
@@ -55,7 +58,17 @@ public final class Layout {
     /** It keeps its replicas, but gets more only if the zones leave no choice. */
     boolean hasFullDisk;
 
-    private Holder(ClusterNode node, boolean isAvailable) {
+    /** Null if it reports none. */
+    private final DiskUse.@Nullable Disk disk;
+
+    private final boolean isSilent;
+
+    /** Of the copies that it has yet to receive. What leaves it counts until it is deleted. */
+    private long comingBytes;
+
+    private Holder(ClusterNode node, boolean isAvailable, DiskUse disks) {
+      this.disk = disks.disks().get(node.id());
+      this.isSilent = disks.silent().contains(node.id());
       this.node = node;
       this.isAvailable = isAvailable;
     }
@@ -76,22 +89,45 @@ public final class Layout {
     boolean hasRoomFor(int more) {
       return node.canCarry(dataReplicas() + more);
     }
+
+    /** The share of its disk that is taken with {@code bytes} more; 0 if that is unknown. */
+    double fillWith(long bytes) {
+      return disk == null
+          ? 0
+          : (disk.usedBytes() + comingBytes + bytes) / (double) Math.max(1, disk.sizeBytes());
+    }
+
+    boolean fits(long bytes, Fill fill) {
+      return bytes == 0 || (!isSilent && fillWith(bytes) <= fill.max);
+    }
+
+    private void expect(int group, long bytes) {
+      comingBytes += disk == null || disk.complete().contains(group) ? 0 : bytes;
+    }
   }
 
   /** The placements of {@code membership}; only {@code available} nodes take replicas. */
   public Layout(Membership membership, Collection<NodeId> available) {
+    this(membership, available, DiskUse.NONE);
+  }
+
+  /** The same; a node takes only the replicas that fit on its disk. */
+  @Internal
+  public Layout(Membership membership, Collection<NodeId> available, DiskUse disks) {
     this.membership = membership;
+    this.disks = disks;
     this.placements = new HashMap<>(membership.placements());
     Set<NodeId> taking = new HashSet<>(available);
     membership
         .nodes()
-        .forEach((id, node) -> holders.put(id, new Holder(node, taking.contains(id))));
+        .forEach((id, node) -> holders.put(id, new Holder(node, taking.contains(id), disks)));
     for (int group : placements.keySet().stream().mapToInt(id -> id).sorted().toArray()) {
       Placement placement = placement(group);
       for (NodeId node : placement.nodes()) {
         Holder holder = holders.get(node);
         if (holder != null) {
           holder.groups.add(group);
+          holder.expect(group, disks.bytes(group));
           holder.leaderships += node.equals(placement.first()) ? 1 : 0;
         }
       }
@@ -167,6 +203,7 @@ public final class Layout {
     } else {
       holder.groups.remove(/* index */ place);
     }
+    holder.expect(group, isAdded ? disks.bytes(group) : -disks.bytes(group));
     if (holder.isAvailable) {
       byReplicas.add(holder);
       replicaTotal += isAdded ? 1 : -1;
@@ -183,12 +220,25 @@ public final class Layout {
     place(group, placement(group).ledBy(leader).nodes());
   }
 
-  /** Whether zones and the limit of {@code to} allow {@link #moveReplica}. */
+  /** Whether zones, and the limit and the disk of {@code to}, allow {@link #moveReplica}. */
   public boolean mayMoveReplica(int group, NodeId from, NodeId to) {
     Holder target = holder(to);
     return !placement(group).nodes().contains(to)
         && (group == 0 || target.hasRoomFor(1))
-        && keepsZones(group, from, target.node.zone());
+        && keepsZones(group, from, target.node.zone())
+        && target.fits(disks.bytes(group), Fill.SPREAD);
+  }
+
+  /** Whether a node's disk has space for {@code bytes} more. */
+  @Internal
+  public boolean fits(NodeId node, long bytes, Fill fill) {
+    return holder(node).fits(bytes, fill);
+  }
+
+  /** Counts {@code bytes} that are going to be copied to a node. */
+  @Internal
+  public void reserve(NodeId node, long bytes) {
+    holder(node).comingBytes += bytes;
   }
 
   /** Whether a group is spread as evenly if its replica on {@code from} moves to {@code zone}. */
@@ -255,20 +305,25 @@ public final class Layout {
   }
 
   /**
-   * The best node for one more replica: in the zone with the least share, then with disk space,
-   * then with few replicas. Null if none has room.
+   * The best node for one more replica: in the zone with the least share, then with disk space to
+   * spare, then with few replicas. Null if none has room.
    *
    * @param nodes those that have a replica of the group
    * @param gone whose replica it takes; null if it takes none
    */
-  @Nullable NodeId candidate(boolean isData, List<NodeId> nodes, @Nullable NodeId gone) {
+  @Nullable NodeId candidate(int group, List<NodeId> nodes, @Nullable NodeId gone) {
     int least = leastShare(nodes, gone);
     NodeId best = null;
-    int bestRank = Integer.MAX_VALUE;
+    double bestRank = Double.MAX_VALUE;
+    long bytes = disks.bytes(group);
     for (Holder holder : byReplicas) {
-      if (!nodes.contains(holder.id()) && (!isData || holder.hasRoomFor(1))) {
+      if (!nodes.contains(holder.id())
+          && (group == 0 || holder.hasRoomFor(1))
+          && holder.fits(bytes, Fill.NEEDED)) {
         int share = share(nodes, gone, holder.node.zone());
-        int rank = 2 * (share - least) + (holder.hasFullDisk ? 1 : 0);
+        // Below 1, so that it only decides between equals.
+        double crowding = holder.fits(bytes, Fill.SPREAD) ? 0 : holder.fillWith(bytes);
+        double rank = 2 * (share - least) + (holder.hasFullDisk ? 1 : 0) + crowding;
         if (rank == 0) {
           return holder.id();
         }

@@ -1,5 +1,6 @@
 package dev.partita.engine.membership;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.Layout.Holder;
 import java.util.ArrayList;
@@ -14,8 +15,8 @@ import java.util.Set;
  * then about as many on each node, and no more changes than that takes. The same input gives the
  * same plan, and a plan that is carried out needs no further change.
  *
- * <p>It knows no sizes or loads. The balancer chooses among the placements whose counts are in
- * range, and this plan leaves those alone.
+ * <p>Sizes only rule out the nodes on whose disks a replica would not fit. The balancer chooses
+ * among the placements whose counts are in range, and this plan leaves those alone.
  */
 public final class PlacementPlan {
   private final Membership membership;
@@ -27,9 +28,10 @@ public final class PlacementPlan {
   /** A new metadata leader abandons a founding group, so that leader must not move for balance. */
   private final boolean isFounding;
 
-  private PlacementPlan(Membership membership, int initial, List<NodeId> available) {
+  private PlacementPlan(
+      Membership membership, int initial, Collection<NodeId> away, DiskUse disks) {
     this.membership = membership;
-    this.layout = new Layout(membership, available);
+    this.layout = new Layout(membership, available(membership, away), disks);
     this.isFounding =
         membership.groups(initial).stream()
             .anyMatch(group -> membership.state(group) == GroupStatus.State.FOUNDING);
@@ -49,19 +51,14 @@ public final class PlacementPlan {
   /** The same, avoiding the nodes whose disks are {@code full}. */
   public static Membership next(
       Membership membership, int groups, Collection<NodeId> away, Set<NodeId> full) {
-    Collection<ClusterNode> members = membership.members();
-    Set<NodeId> absent = Set.copyOf(away);
-    List<NodeId> available =
-        members.stream()
-            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
-            .map(ClusterNode::id)
-            .filter(node -> !absent.contains(node))
-            .toList();
-    PlacementPlan plan =
-        new PlacementPlan(
-            membership,
-            groups,
-            available.isEmpty() ? members.stream().map(ClusterNode::id).toList() : available);
+    return next(membership, groups, away, full, DiskUse.NONE);
+  }
+
+  /** The same, without the copies that would not fit on a disk. */
+  @Internal
+  public static Membership next(
+      Membership membership, int groups, Collection<NodeId> away, Set<NodeId> full, DiskUse disks) {
+    PlacementPlan plan = new PlacementPlan(membership, groups, away, disks);
     plan.layout.available().forEach(holder -> holder.hasFullDisk = full.contains(holder.id()));
     // A move can make room on a node at its limit, and so allow a repair that was impossible.
     long edits;
@@ -72,6 +69,34 @@ public final class PlacementPlan {
     } while (plan.layout.edits() != edits);
     plan.spreadLeaders();
     return plan.layout.membership();
+  }
+
+  /** The data groups that need a replica on another node, and would get one if disks allowed. */
+  @Internal
+  public static List<Integer> incomplete(
+      Membership membership, int groups, Collection<NodeId> away) {
+    PlacementPlan plan = new PlacementPlan(membership, groups, away, DiskUse.NONE);
+    List<Integer> incomplete = new ArrayList<>();
+    for (int group : plan.groups) {
+      List<NodeId> before = plan.layout.nodes(group);
+      plan.complete(group);
+      if (group > 0 && !before.containsAll(plan.layout.nodes(group))) {
+        incomplete.add(group);
+      }
+    }
+    return incomplete;
+  }
+
+  private static List<NodeId> available(Membership membership, Collection<NodeId> away) {
+    Collection<ClusterNode> members = membership.members();
+    Set<NodeId> absent = Set.copyOf(away);
+    List<NodeId> available =
+        members.stream()
+            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
+            .map(ClusterNode::id)
+            .filter(node -> !absent.contains(node))
+            .toList();
+    return available.isEmpty() ? members.stream().map(ClusterNode::id).toList() : available;
   }
 
   private boolean isMovable(int group) {
@@ -94,7 +119,7 @@ public final class PlacementPlan {
       Holder holder = layout.holder(nodes.get(place));
       if (!holder.isAvailable || (isData && !holder.hasRoomFor(0))) {
         // The limit outranks zones: a node cannot open more replicas than it allows.
-        NodeId next = layout.candidate(isData, nodes, holder.id());
+        NodeId next = layout.candidate(group, nodes, holder.id());
         if (next != null) {
           nodes.set(place, next);
         }
@@ -102,7 +127,7 @@ public final class PlacementPlan {
     }
     int replicas = isData ? Layout.REPLICAS : layout.metadataVoters();
     while (nodes.size() < replicas) {
-      NodeId next = layout.candidate(isData, nodes, null);
+      NodeId next = layout.candidate(group, nodes, null);
       if (next == null) {
         break;
       }
@@ -116,7 +141,7 @@ public final class PlacementPlan {
     while (nodes.size() > replicas) {
       nodes.remove(leastNeeded(nodes));
     }
-    spreadOverZones(isData, nodes);
+    spreadOverZones(group, nodes);
     if (!nodes.isEmpty()) {
       layout.place(group, nodes);
     }
@@ -138,11 +163,11 @@ public final class PlacementPlan {
   }
 
   /** Moves replicas of a group from zones with many of them to zones with few. */
-  private void spreadOverZones(boolean isData, List<NodeId> nodes) {
+  private void spreadOverZones(int group, List<NodeId> nodes) {
     for (int place = 0; place < nodes.size(); place++) {
       int mates = zoneMates(nodes.get(place), nodes);
       if (mates > 0 && layout.leastShare(nodes, null) < mates) {
-        NodeId next = layout.candidate(isData, nodes, null);
+        NodeId next = layout.candidate(group, nodes, null);
         if (next != null && layout.share(nodes, null, zone(next)) < mates) {
           nodes.set(place, next);
         }

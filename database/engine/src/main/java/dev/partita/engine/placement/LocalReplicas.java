@@ -1,6 +1,8 @@
 package dev.partita.engine.placement;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.membership.ClusterNode;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,18 @@ public interface LocalReplicas {
   /** The incarnation of this node, which a catalog that is still catching up does not show. */
   default int incarnation() {
     return 1;
+  }
+
+  /** The free disk space above the watermark; empty if it is unknown. */
+  @Internal
+  default OptionalLong freeBytes() {
+    return OptionalLong.empty();
+  }
+
+  /** The size of a replica's store, with streams and indexes; 0 if it is unknown. */
+  @Internal
+  default long storedBytes(int group) {
+    return 0;
   }
 
   /** Whether a node of the cluster is known to have a full disk. */

@@ -1,19 +1,25 @@
 package dev.partita.engine.placement;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.task.Defects;
 import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +54,30 @@ public final class PlacementKeeper {
       Executor background,
       Clock clock,
       PlacementSettings settings) {
+    this(
+        here,
+        catalog,
+        replicas,
+        isReachable,
+        () -> CompletableFuture.completedFuture(DiskUse.NONE),
+        scheduler,
+        background,
+        clock,
+        settings);
+  }
+
+  /** The same; {@code disks} asks all nodes, and completes within seconds. */
+  @Internal
+  public PlacementKeeper(
+      NodeId here,
+      TableCatalog catalog,
+      LocalReplicas replicas,
+      Predicate<NodeId> isReachable,
+      Supplier<CompletableFuture<DiskUse>> disks,
+      Scheduler scheduler,
+      Executor background,
+      Clock clock,
+      PlacementSettings settings) {
     this.here = here;
     this.catalog = catalog;
     this.replicas = replicas;
@@ -61,7 +91,7 @@ public final class PlacementKeeper {
             catalog.taskOwner(),
             (_, context) ->
                 new PlacementLoop(
-                    catalog, isReachable, replicas::hasFullDisk, context, clock, settings));
+                    catalog, isReachable, replicas::hasFullDisk, disks, context, clock, settings));
     this.replicaLoop = new ReplicaLoop(here, replicas, background);
   }
 
@@ -69,6 +99,16 @@ public final class PlacementKeeper {
   public void start() {
     placement.start();
     lookRegularly();
+  }
+
+  /**
+   * On the metadata leader: the groups that need another replica for which no suitable node has
+   * space. Empty if disks only prevent an even spread; null if they prevent nothing.
+   */
+  @Internal
+  public @Nullable List<Integer> groupsWithoutSpace() {
+    PlacementLoop loop = placement.current();
+    return loop == null ? null : loop.groupsWithoutSpace();
   }
 
   /** Whether this node has reported its removal from the cluster. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.BalanceStatus.State;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,29 @@ class BalancerTest {
     assertEquals(1, cluster.balancer.started(Step.Kind.MOVE_PARTITION));
     assertEquals(State.BALANCED, cluster.balancer.status().state());
     assertEquals(new Proposal(null, List.of()), cluster.balancer.dryRun().join());
+  }
+
+  @Test
+  void startsNoMoveThatDoesNotFitAndSaysSo() {
+    ReportingCluster cluster = lopsided(6);
+    NodeId crowded = new NodeId("n1");
+    cluster.bytes = _ -> 1L << 30;
+    cluster.freeBytes = node -> node.equals(crowded) ? OptionalLong.of(1) : OptionalLong.empty();
+    cluster.pass(1_000);
+    assertEquals(List.of(), cluster.requests);
+    assertEquals(
+        new BalanceStatus(State.WAITING, "node n1 has no disk space for a move"),
+        cluster.balancer.status());
+    assertEquals(crowded, cluster.balancer.withoutSpace(first(cluster), 2));
+    assertEquals(
+        new DiskUse(
+            Map.of(crowded, new DiskUse.Disk((4L << 30) + 1, 4L << 30, Set.of(1, 2))),
+            Map.of(1, 2L << 30, 2, 2L << 30),
+            Set.of()),
+        cluster.balancer.measureDisks().join());
+    cluster.freeBytes = _ -> OptionalLong.of(2L << 30);
+    cluster.pass(1_000);
+    assertEquals(List.of("move 1>2"), cluster.requests);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,9 @@ final class ModelCluster {
 
   /** Multiplies each measured load; null for exact measurements. */
   @Nullable DoubleSupplier noise;
+
+  /** The size of each node's disk; null if nodes do not report it. */
+  @Nullable ToLongFunction<NodeId> diskBytes;
 
   private final int initialGroups;
   private final Persistence persistence;
@@ -108,7 +113,7 @@ final class ModelCluster {
   /** Runs the placement plan. */
   private void place() {
     Membership before = membership;
-    membership = PlacementPlan.next(before, initialGroups, away);
+    membership = PlacementPlan.next(before, initialGroups, away, Set.of(), disks());
     if (membership.equals(before)) {
       return;
     }
@@ -205,7 +210,32 @@ final class ModelCluster {
                     ? new GroupLoad(group, 0, 0, List.of(), false, true, false)
                     : report(group))
             .toList(),
-        excluded);
+        excluded,
+        disks());
+  }
+
+  /** Every placed replica is complete. */
+  DiskUse disks() {
+    if (diskBytes == null) {
+      return DiskUse.NONE;
+    }
+    Map<Integer, Long> sizes = new HashMap<>();
+    Map<NodeId, Set<Integer>> held = new HashMap<>();
+    running().forEach(node -> held.put(node, new HashSet<>()));
+    membership
+        .placements()
+        .forEach((group, placement) -> {
+          sizes.put(group, group == 0 ? 0 : report(group).bytes());
+          placement.nodes().stream()
+              .filter(held::containsKey)
+              .forEach(node -> held.get(node).add(group));
+        });
+    Map<NodeId, DiskUse.Disk> disks = new HashMap<>();
+    held.forEach((node, own) -> {
+      long used = own.stream().mapToLong(sizes::get).sum();
+      disks.put(node, new DiskUse.Disk(diskBytes.applyAsLong(node), used, own));
+    });
+    return new DiskUse(disks, sizes, Set.copyOf(down));
   }
 
   private List<NodeId> running() {

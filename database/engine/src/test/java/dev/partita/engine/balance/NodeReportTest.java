@@ -11,6 +11,7 @@ import dev.partita.storage.format.FieldWriter;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class NodeReportTest {
         Stream.generate(() -> new NodeId("n" + number())).limit(random.nextInt(5)).toList(),
         random.nextBoolean(),
         number(),
+        number(),
         load(),
         random.nextBoolean(),
         Stream.generate(this::part).limit(random.nextInt(20)).toList());
@@ -56,6 +58,7 @@ class NodeReportTest {
               random.nextInt(1, 500),
               random.nextBoolean(),
               random.nextBoolean(),
+              round % 3 == 0 ? OptionalLong.empty() : OptionalLong.of(round % 2 * (number() / 2)),
               Stream.generate(this::replica).limit(random.nextInt(4)).toList());
       byte[] record = report.encode();
       assertEquals(report, NodeReport.decode(record));
@@ -69,7 +72,9 @@ class NodeReportTest {
   @Test
   void aNodeThatDoesNotMeasureItsHeadroomHasNone() {
     byte[] released = new FieldWriter().integer(1, 4).integer(2, 0).toRecord();
-    assertEquals(new NodeReport(4, false, false, List.of()), NodeReport.decode(released));
+    assertEquals(
+        new NodeReport(4, false, false, OptionalLong.empty(), List.of()),
+        NodeReport.decode(released));
   }
 
   @Test
@@ -79,9 +84,15 @@ class NodeReportTest {
     List<NodeId> voters = Collections.nCopies(10, new NodeId("n".repeat(63)));
     List<Part> parts = Collections.nCopies(2 * NodeReport.LISTED, part);
     Replica replica =
-        new Replica(Integer.MAX_VALUE, true, voters, true, most, Double.MAX_VALUE, true, parts);
+        new Replica(
+            Integer.MAX_VALUE, true, voters, true, most, most, Double.MAX_VALUE, true, parts);
     NodeReport report =
-        new NodeReport(Integer.MAX_VALUE, true, true, Collections.nCopies(100, replica));
+        new NodeReport(
+            Integer.MAX_VALUE,
+            true,
+            true,
+            OptionalLong.of(most - 1),
+            Collections.nCopies(100, replica));
     assertTrue(report.encode().length <= NodeReport.bytesMax(100));
   }
 }

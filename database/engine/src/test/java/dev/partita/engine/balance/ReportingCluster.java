@@ -24,9 +24,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -41,6 +43,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   final Set<NodeId> full = new HashSet<>();
   ToDoubleFunction<PartitionPlacement> load = _ -> 0;
   ToLongFunction<PartitionPlacement> bytes = _ -> 0;
+  Function<NodeId, OptionalLong> freeBytes = _ -> OptionalLong.empty();
   Runnable beforeReport = () -> {};
   CompletableFuture<Boolean> reporting = CompletableFuture.completedFuture(true);
   CompletableFuture<Optional<byte[]>> cut =
@@ -126,7 +129,11 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
     beforeReport.run();
     NodeReport report =
         new NodeReport(
-            8, full.contains(id), false, wanted.stream().map(group -> replica(id, group)).toList());
+            8,
+            full.contains(id),
+            false,
+            freeBytes.apply(id),
+            wanted.stream().map(group -> replica(id, group)).toList());
     return reporting.thenApply(_ -> silent.contains(id) ? Optional.empty() : Optional.of(report));
   }
 
@@ -147,6 +154,10 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
         nodes(group),
         !behind.contains(id),
         parts.stream().mapToLong(Part::bytes).sum(),
+        table().partitions().stream()
+            .filter(one -> one.group().value() == group)
+            .mapToLong(bytes)
+            .sum(),
         parts.stream().mapToDouble(Part::load).sum(),
         true,
         parts);

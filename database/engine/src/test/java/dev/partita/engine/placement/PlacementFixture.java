@@ -7,6 +7,7 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.fake.ManualScheduler;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.ClusterNode.State;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Zones;
 import dev.partita.engine.metadata.MemoryNode;
@@ -41,6 +42,8 @@ abstract class PlacementFixture {
   final Set<NodeId> withBrokenLinks = new HashSet<>();
   final Set<NodeId> pinning = new HashSet<>();
   final Set<NodeId> slow = new HashSet<>();
+  final Map<String, PlacementKeeper> keepers = new HashMap<>();
+  DiskUse disks = DiskUse.NONE;
   boolean isCopyingForever;
 
   /** So many deletions fail after they have closed their replica. */
@@ -214,16 +217,19 @@ abstract class PlacementFixture {
     NodeId id = new NodeId(name);
     put(node(name, zone));
     replicas.put(id, new TreeSet<>(open));
-    new PlacementKeeper(
+    PlacementKeeper keeper =
+        new PlacementKeeper(
             id,
             catalog,
             new Replicas(id, open(id)),
             node -> !unreachable.contains(node),
+            () -> CompletableFuture.completedFuture(disks),
             scheduler,
             Runnable::run,
             metadata.clock,
-            PlacementSettings.DEFAULT.replacingAfter(REPLACE_AFTER))
-        .start();
+            PlacementSettings.DEFAULT.replacingAfter(REPLACE_AFTER));
+    keepers.put(name, keeper);
+    keeper.start();
   }
 
   void put(ClusterNode node) {
