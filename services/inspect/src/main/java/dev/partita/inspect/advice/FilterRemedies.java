@@ -285,6 +285,11 @@ final class FilterRemedies {
               "Correct the filter first: the index does not project %s.",
               String.join(", ", unprojected)));
     }
+    return newLayout(first);
+  }
+
+  /** How the items could be stored so that a key selects them. */
+  private Choice newLayout(Read first) {
     boolean varies = reads.stream().anyMatch(read -> !read.filter().equals(first.filter()));
     Writes writes = varies ? Writes.NONE : Writes.MATCHING;
     String sparse =
