@@ -162,7 +162,7 @@ public final class TablesBenchmark {
     long start = clock.monotonicNanos();
     Duration duration = settings.duration.dividedBy(2);
     long intervals = Math.ceilDiv(duration.toMillis(), WRITE_INTERVAL.toMillis());
-    DoubleStream.Builder lags = DoubleStream.builder();
+    List<double[]> samples = new ArrayList<>();
     List<Deployment.Action> actions =
         List.of(
             () ->
@@ -176,13 +176,16 @@ public final class TablesBenchmark {
             () -> {
               do {
                 Thread.sleep(SAMPLE_INTERVAL);
-                lags.add(largestLag(written));
+                samples.add(lags(written));
               } while (clock.monotonicNanos() - start < duration.toNanos());
             });
     Tables.forEach(0, actions.size(), action -> actions.get(action).run());
-    Sample sample = new Sample(lags.build());
-    note("recovery lag of the slowest table, median s", sample.median());
-    note("recovery lag of the slowest table, maximum s", sample.quantile(1));
+    Sample all = new Sample(samples.stream().flatMapToDouble(DoubleStream::of));
+    Sample slowest =
+        new Sample(samples.stream().mapToDouble(lags -> DoubleStream.of(lags).max().orElseThrow()));
+    note("recovery lag of all tables, median s", all.median());
+    note("recovery lag of the slowest table, median s", slowest.median());
+    note("recovery lag of the slowest table, maximum s", slowest.quantile(1));
     deployment.store.setLatency(Duration.ZERO);
     tables.awaitDrained(0);
   }
@@ -191,7 +194,7 @@ public final class TablesBenchmark {
     Thread.sleep(Duration.ofNanos(Math.max(0, nanos - clock.monotonicNanos())));
   }
 
-  private double largestLag(int written) throws IOException {
+  private double[] lags(int written) throws IOException {
     double[] lags =
         deployment.metrics().lines().stream()
             .map(LAG::matcher)
@@ -202,7 +205,7 @@ public final class TablesBenchmark {
     if (lags.length < written) {
       throw new IOException("only " + lags.length + " of " + written + " tables report a lag");
     }
-    return DoubleStream.of(lags).max().orElseThrow();
+    return lags;
   }
 
   private void measureStatus() throws IOException, InterruptedException {
