@@ -39,8 +39,6 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
   private final EntryPipeline entries;
   private final ReplicaRecord record;
   private final LeaderWatch leaderWatch;
-  private final CommitNotifier commits;
-  private final Freshness freshness;
 
   /** Of the last configuration that was applied. */
   private volatile long configurationTerm;
@@ -50,11 +48,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
       Replica replica,
       EntryPipeline entries,
       ReplicaRecord record,
-      LeaderWatch leaderWatch,
-      CommitNotifier commits,
-      Freshness freshness) {
-    this.commits = commits;
-    this.freshness = freshness;
+      LeaderWatch leaderWatch) {
     this.leaderWatch = leaderWatch;
     this.entries = entries;
     this.record = record;
@@ -121,7 +115,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
     LogEntryProto entry = transaction.getLogEntry();
     update(() -> record.commit(entry.getIndex()));
     entries.apply(TermIndex.valueOf(entry), entry.getStateMachineLogEntry().getLogData());
-    applied();
+    log.applied();
     return DONE;
   }
 
@@ -129,16 +123,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
   public void notifyTermIndexUpdated(long term, long index) {
     update(() -> record.commit(index));
     entries.applyNothing(TermIndex.valueOf(term, index));
-    applied();
-  }
-
-  private void applied() {
-    RaftMember member = log.leadership().member();
-    if (member != null && member.leads()) {
-      commits.committed();
-    } else {
-      freshness.applied(replica.applied());
-    }
+    log.applied();
   }
 
   @Override

@@ -25,7 +25,6 @@ import org.apache.ratis.protocol.RaftGroupId;
  * @param properties Ratis's options, for what asks other nodes
  * @param parameters the certificates
  * @param copySlots how many stores are copied at once
- * @param rounds limits the concurrent rounds of the groups that this node leads
  * @param comparisonTurns of the scheduled comparisons that this node coordinates
  * @param scheduler runs steps that never wait for long
  * @param background runs what waits for the disk briefly
@@ -43,7 +42,6 @@ record NodeParts(
     RaftProperties properties,
     Parameters parameters,
     Semaphore copySlots,
-    RoundLimit rounds,
     ComparisonTurns comparisonTurns,
     CheckPace checkPace,
     DiskSpace diskSpace,

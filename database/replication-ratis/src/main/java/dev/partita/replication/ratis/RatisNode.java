@@ -123,8 +123,6 @@ public final class RatisNode implements AutoCloseable {
             properties,
             ServerProperties.parameters(settings.security()),
             new Semaphore(COPIES_MAX),
-            new RoundLimit(
-                Runtime.getRuntime().availableProcessors(), pressure::isHigh, Clock.SYSTEM),
             new ComparisonTurns(),
             new CheckPace(Runtime.getRuntime().availableProcessors()),
             diskSpace,
