@@ -283,7 +283,7 @@ class FailoverTest {
     AtomicReference<Recovery> newer = new AtomicReference<>();
     setRecovery(true);
     backups.hooks.put(
-        "list archive",
+        "list archive for a request",
         () -> {
           setRecovery(true);
           newer.set(Recovery.of(backups.table()));
@@ -303,7 +303,7 @@ class FailoverTest {
     setRecovery(true);
     String id = Recovery.of(backups.table()).archiveId();
     MemoryBackups.await(() -> service.archives().own(id).timeline().isRestorable());
-    backups.hooks.put("list archive", backups::failOver);
+    backups.hooks.put("list archive for a request", backups::failOver);
 
     assertEquals(503, sendRecovery(false));
 

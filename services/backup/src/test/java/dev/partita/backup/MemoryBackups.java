@@ -59,7 +59,8 @@ final class MemoryBackups implements AutoCloseable {
 
   /**
    * Each runs once, before the next "read KIND", "write KIND" or "list KIND" of the system table's
-   * records, or when the leader has chosen the job types for "resume jobs".
+   * records, or when the leader has chosen the job types for "resume jobs". With the suffix " for a
+   * request", background work does not trigger it.
    */
   final Map<String, Executable> hooks = new ConcurrentHashMap<>();
 
@@ -246,9 +247,17 @@ final class MemoryBackups implements AutoCloseable {
 
   private void runHook(String access) {
     Executable hook = hooks.remove(access);
+    if (hook == null && hooks.containsKey(access + " for a request") && servesRequest()) {
+      hook = hooks.remove(access + " for a request");
+    }
     if (hook != null) {
       assertDoesNotThrow(hook);
     }
+  }
+
+  private static boolean servesRequest() {
+    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(frames -> frames.anyMatch(each -> each.getDeclaringClass() == BackupOperation.class));
   }
 
   private final class InterceptedExtensions implements BackupHost.Extensions {
