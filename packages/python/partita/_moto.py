@@ -9,6 +9,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from . import _redirect
+from ._stacks import follow_stacks
 from ._states import States
 
 _states: States | None = None
@@ -34,6 +35,7 @@ def _patch() -> None:
             _redirect.patch("moto.core.models", owner, method, wrapper, required=False)
     _redirect.patch("moto.core.models", "MockAWS", "reset", _reset, required=False)
     _redirect.patch("moto.moto_api._internal.models", "MotoAPIBackend", "reset", _reset, required=False)
+    follow_stacks()
 
 
 def _has_one_service(mock: Any) -> bool:

@@ -45,6 +45,29 @@ def test_tables_are_active_and_have_the_arns_of_moto():
 
 
 @mock_aws
+def test_a_stack_creates_and_deletes_its_table():
+    # These are the calls of moto's CloudFormation, which needs many more packages.
+    from moto.dynamodb.models import Table
+
+    properties = {
+        "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+        "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
+        "ProvisionedThroughput": {"ReadCapacityUnits": "5", "WriteCapacityUnits": 7},
+        "StreamSpecification": {"StreamViewType": "NEW_IMAGE"},
+        "TimeToLiveSpecification": {"AttributeName": "expires", "Enabled": "true"},
+        "PointInTimeRecoverySpecification": {"PointInTimeRecoveryEnabled": True},
+    }
+    table = Table.create_from_cloudformation_json("Stacked", {"Properties": properties}, "123456789012", "us-east-1")
+    put("Stacked", "a")
+    described = client.describe_table(TableName="Stacked")["Table"]
+    assert described["ProvisionedThroughput"]["ReadCapacityUnits"] == 5
+    assert described["StreamSpecification"]["StreamViewType"] == "NEW_IMAGE"
+    assert client.describe_time_to_live(TableName="Stacked")["TimeToLiveDescription"]["AttributeName"] == "expires"
+    table.delete("123456789012", "us-east-1")
+    assert "Stacked" not in tables()
+
+
+@mock_aws
 class TestDecorated(unittest.TestCase):
     def setUp(self):
         create("Mocked")
