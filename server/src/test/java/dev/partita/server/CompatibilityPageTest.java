@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * only if it is.
  */
 class CompatibilityPageTest {
-  private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| ([^|]+) \\|.*\\|");
+  private static final Pattern ROW = Pattern.compile("\\| (`[^|]+`) \\| ([^|]+) \\|.*\\|");
 
   /** Members with one status; an empty first cell continues the row above. */
   private static final Pattern MEMBER_ROW =
@@ -85,7 +85,9 @@ class CompatibilityPageTest {
       chapter = line.startsWith("## ") ? line.substring(3) : chapter;
       Matcher row = ROW.matcher(line);
       if (chapter.equals("Operations") && row.matches()) {
-        putOnce(operations, row.group(1), row.group(2));
+        for (Matcher name = MEMBER.matcher(row.group(1)); name.find(); ) {
+          putOnce(operations, name.group(1), row.group(2));
+        }
       }
     }
     Map<String, String> members = new LinkedHashMap<>();
@@ -136,13 +138,15 @@ class CompatibilityPageTest {
     assertTrue(lines("README.md").stream().anyMatch(line -> line.contains(count)), count);
     String trivial =
         "%d only gives a fixed answer and %d are legacy"
-            .formatted(countRows("| fixed answer |"), countRows("| implemented | legacy:"));
+            .formatted(
+                countOperations("| fixed answer |"), countOperations("| implemented | legacy:"));
     assertTrue(lines("README.md").stream().anyMatch(line -> line.contains(trivial)), trivial);
   }
 
-  private static long countRows(String cells) {
+  private static long countOperations(String cells) {
     return lines("docs/reference/compatibility.md").stream()
         .filter(line -> line.contains(cells))
+        .flatMap(line -> MEMBER.matcher(line.substring(0, line.indexOf(cells))).results())
         .count();
   }
 
