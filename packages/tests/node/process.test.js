@@ -90,6 +90,39 @@ test("a restart replaces a killed server", async (t) => {
   await nothingIsLeft();
 });
 
+test("the death of a server is reported, but not its stop", async (t) => {
+  const { mock } = t.mock.method(process.stderr, "write", () => true);
+  await (await start()).stop();
+  assert.equal(mock.callCount(), 0);
+  const partita = await start();
+  t.after(() => partita.stop());
+  process.kill(processes()[0], "SIGKILL");
+  await until(() => processes().length === 0);
+  await partita.stop();
+  assert.match(mock.calls[0].arguments[0], /^partita: the server at http:\S+ has ended with SIGKILL/);
+});
+
+test("Ctrl-C is not reported as the death of a server", async (t) => {
+  const { mock } = t.mock.method(process.stderr, "write", () => true);
+  const partita = await start();
+  process.kill(processes()[0], "SIGINT");
+  await until(() => processes().length === 0);
+  await partita.stop();
+  assert.equal(mock.callCount(), 0);
+});
+
+test("what init leaves out is reported once", async (t) => {
+  const { mock } = t.mock.method(process.stderr, "write", () => true);
+  const tables = fs.mkdtempSync(path.join(os.homedir(), "tables-"));
+  t.after(() => fs.rmSync(tables, { recursive: true }));
+  fs.cpSync(init, tables, { recursive: true });
+  fs.writeFileSync(path.join(tables, "Orders.jsnol"), "{}");
+  const partita = await start({ init: tables });
+  t.after(() => partita.stop());
+  await partita.restart();
+  assert.match(mock.calls.map((call) => call.arguments[0]).join(""), /^partita: init: skipped .*Orders.jsnol.*\n$/);
+});
+
 test("wrong settings are named", async () => {
   await assert.rejects(start({ options: ["--capacity", "no such ü+%"] }), /no such ü\+%/);
   await assert.rejects(start({ port: 8000 }), /unknown setting port/);
