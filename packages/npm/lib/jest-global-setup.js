@@ -13,11 +13,15 @@ const { targetOf } = require("./worker.js");
  * @property {import("./jest-own-hooks.js").Hooks[]} [partitaHooks]
  */
 
+/** The project's own set-up or preset may lead back here, which would start servers without end. */
+let isInOwnSetUp = false;
+
 /**
  * @param {unknown} config
  * @param {{ rootDir: string, globals: Globals }} [project]
  */
 module.exports = async (config, project) => {
+  if (isInOwnSetUp) throw new Error("Partita is set up twice; call withPartita once, and do not use Partita's preset beside it");
   /** @type {Globals | undefined} */
   const globals = project?.globals ?? Reflect.get(globalThis, JEST_CONFIG);
   if (!globals) throw new Error('this version of Jest needs withPartita of "partita/jest-config" instead of the preset');
@@ -37,9 +41,12 @@ module.exports = async (config, project) => {
       return runAll(own.globalTeardown).finally(stop);
     });
     for (const table of own.shelf?.tables ?? []) await send(run.endpoint, run.base, "CreateTable", table);
+    isInOwnSetUp = true;
     await runAll(own.globalSetup);
   } catch (error) {
     await stop();
     throw error;
+  } finally {
+    isInOwnSetUp = false;
   }
 };

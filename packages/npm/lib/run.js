@@ -68,6 +68,9 @@ function check(settings) {
     throw new TypeError(`unknown setting ${name}; the settings are ${SETTINGS.join(", ")}`);
   }
   const { reset = "test", redirect = true, template, triggers = false, advise = false, options = [] } = settings;
+  for (const [name, value] of Object.entries({ template, init: settings.init })) {
+    if (value !== undefined && typeof value !== "string") throw new TypeError(`${name} must be a path`);
+  }
   if (!Array.isArray(options)) throw new TypeError("options must be an array of strings");
   for (const [name, value] of Object.entries({ triggers, advise })) {
     if (typeof value !== "boolean" && !Array.isArray(value)) {

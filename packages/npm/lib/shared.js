@@ -12,6 +12,12 @@ const JEST_STOP = Symbol.for("partita.stop");
 /** The global in which `withPartita` leaves its settings for the global set-up. */
 const JEST_CONFIG = Symbol.for("partita.config");
 
+/** Before version 1, the global in which the plugin leaves its settings for Vitest's global set-up. */
+const VITEST_CONFIG = Symbol.for("partita.vitest");
+
+/** Before version 1, the variable in which Vitest's workers inherit the server. */
+const VITEST_RUN = "SHARED_PARTITA_VITEST_RUN";
+
 /** Longer than the server's own limits, whose errors say more. */
 const HOOK_MILLIS_MAX = 1_500_000;
 
@@ -21,4 +27,4 @@ function withAccounts({ options = [], ...others } = {}) {
   return { ...others, options: Array.isArray(options) ? [...options, "--accounts"] : options };
 }
 
-module.exports = { HOOK_MILLIS_MAX, JEST_CONFIG, JEST_RUN, JEST_STOP, SHARED_ENDPOINT, withAccounts };
+module.exports = { HOOK_MILLIS_MAX, JEST_CONFIG, JEST_RUN, JEST_STOP, SHARED_ENDPOINT, VITEST_CONFIG, VITEST_RUN, withAccounts };

@@ -1,4 +1,5 @@
 import { startRun } from "./run.js";
+import { VITEST_CONFIG, VITEST_RUN } from "./shared.js";
 
 /**
  * @typedef {object} Config
@@ -22,8 +23,24 @@ function coverProjects(root, projects) {
   }
 }
 
-/** @param {{ config: Config, provide: (name: string, value: unknown) => void, vitest?: { projects: { config: Config }[] } }} project */
-export default async function setUp({ config, provide, vitest }) {
+/** Before version 1, Vitest neither tells a global set-up its project nor passes values to workers. */
+async function setUpWithoutProject() {
+  const config = Reflect.get(globalThis, VITEST_CONFIG);
+  // Each resolved configuration serves one set-up, so a second project cannot get the wrong settings.
+  Reflect.deleteProperty(globalThis, VITEST_CONFIG);
+  if (!config || process.env[VITEST_RUN]) throw new Error("before Vitest 1, only one project can have the plugin of Partita");
+  const { run, stop } = await startRun(config.settings, config.root);
+  process.env[VITEST_RUN] = JSON.stringify(run);
+  return () => {
+    delete process.env[VITEST_RUN];
+    return stop();
+  };
+}
+
+/** @param {{ config: Config, provide: (name: string, value: unknown) => void, vitest?: { projects: { config: Config }[] } }} [project] */
+export default async function setUp(project) {
+  if (!project) return setUpWithoutProject();
+  const { config, provide, vitest } = project;
   coverProjects(config, vitest?.projects ?? []);
   const { run, stop } = await startRun(config.provide.partitaSettings, config.root);
   provide("partitaRun", run);

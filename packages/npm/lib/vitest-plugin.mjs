@@ -1,4 +1,5 @@
 import { fileURLToPath } from "node:url";
+import { VITEST_CONFIG } from "./shared.js";
 
 /** @typedef {{ globalSetup?: string | string[], setupFiles?: string | string[], sequence?: object, provide?: object }} TestConfig */
 
@@ -21,6 +22,13 @@ export function partita(settings = {}) {
       // Vitest 1 would run hooks in parallel, and so beside the reset.
       test.sequence = { hooks: "stack", ...test.sequence, setupFiles: "list" };
       test.provide = { ...test.provide, partitaSettings: settings };
+    },
+    /** @param {{ root: string, plugins: readonly { name: string }[] }} config */
+    configResolved({ root, plugins }) {
+      if (plugins.filter(({ name }) => name === "partita").length > 1) {
+        throw new Error("Partita is set up twice; remove the plugin here, or from the configuration that this one extends");
+      }
+      Reflect.set(globalThis, VITEST_CONFIG, { settings, root });
     },
   };
 }

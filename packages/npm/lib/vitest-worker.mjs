@@ -1,5 +1,5 @@
 import * as vitest from "vitest";
-import { HOOK_MILLIS_MAX } from "./shared.js";
+import { HOOK_MILLIS_MAX, VITEST_RUN } from "./shared.js";
 import { enter } from "./worker.js";
 
 /** @typedef {{ tasks: (Suite | {})[] }} Suite */
@@ -14,7 +14,7 @@ if (!Reflect.has(globalThis, WATCHED)) {
 }
 
 /** @type {import("./worker.js").Run} */
-const run = inject(/** @type {never} */ ("partitaRun"));
+const run = inject ? inject(/** @type {never} */ ("partitaRun")) : JSON.parse(String(process.env[VITEST_RUN]));
 const account = await enter(run);
 
 // Vitest 4.1 has moved this function, and early versions lack it.

@@ -1,6 +1,7 @@
 // The worker mode in projects that were not written for it. A decoy stands for AWS and DynamoDB Local.
 const assert = require("node:assert/strict");
 const { once } = require("node:events");
+const fs = require("node:fs");
 const http = require("node:http");
 const os = require("node:os");
 const path = require("node:path");
@@ -52,9 +53,41 @@ test("without resets, all files, projects and the global set-up share an account
   assert.deepEqual(received, []);
 });
 
+test("Vitest 0.34, which passes nothing to a global set-up, gets the same accounts", async (t) => {
+  const project = fs.mkdtempSync(path.join(os.homedir(), "old-"));
+  t.after(() => fs.rmSync(project, { recursive: true }));
+  const old = path.join(project, "node_modules/vitest");
+  fs.cpSync(path.join(__dirname, "habits"), project, { recursive: true });
+  fs.cpSync(directoryOf("partita"), path.join(project, "node_modules/partita"), { recursive: true });
+  fs.symlinkSync(directoryOf(".old/node_modules/vitest"), old);
+  const settings = { reset: "file", redirect: [decoy.address().port] };
+  const output = await run([path.join(old, "vitest.mjs"), "run", "--root", project, "story"], settings);
+  assert.match(output, /v0\.34[^]*Tests +8 passed/);
+  assert.match(output, /teardown found global\./);
+  assert.deepEqual(received, []);
+});
+
+for (const [name, words] of [
+  ["Vitest", vitest],
+  ["Jest", jest],
+]) {
+  test(`${name} refuses to set Partita up twice`, async () => {
+    await assert.rejects(run([...words, "story-one"], {}, { TWICE: "yes" }), /Partita is set up twice/);
+  });
+}
+
+test("withPartita warns of settings that it replaces", (t) => {
+  const { mock } = t.mock.method(console, "warn", () => {});
+  withPartita({ globals: { other: true } });
+  assert.equal(mock.callCount(), 0);
+  withPartita({ globals: { partita: { advise: true } } });
+  assert.match(mock.calls[0].arguments[0], /ignores globals.partita/);
+});
+
 test("wrong settings are refused", async () => {
   const { startRun } = require(path.join(directoryOf("partita"), "lib/run.js"));
   await assert.rejects(startRun({ reset: true }, "."), /reset must be/);
+  await assert.rejects(startRun({ template: true }, "."), /template must be a path/);
   await assert.rejects(startRun({ redirect: ["8000"] }, "."), /redirect must be/);
   await assert.rejects(startRun({ reset: false, template: "a", triggers: true }, "."), /an account for each worker/);
   assert.throws(() => withPartita({ projects: ["packages/*"] }), /that project's configuration/);
