@@ -62,6 +62,9 @@ async function variablesOf(words) {
   return agreed;
 }
 
+/** @param {number} port */
+const isPort = (port) => Number.isInteger(port) && port > 0 && port < 65536;
+
 /** @param {WorkerSettings} settings */
 function check(settings) {
   for (const name of Object.keys(settings).filter((each) => !SETTINGS.includes(each))) {
@@ -78,7 +81,7 @@ function check(settings) {
     }
   }
   if (!["test", "file", false].includes(reset)) throw new TypeError('reset must be "test", "file" or false');
-  const isPorts = Array.isArray(redirect) && redirect.every((port) => Number.isInteger(port) && port > 0 && port < 65536);
+  const isPorts = Array.isArray(redirect) && redirect.every(isPort);
   if (typeof redirect !== "boolean" && !isPorts) throw new TypeError("redirect must be a boolean or an array of ports");
   if (triggers && template === undefined) throw new TypeError("triggers needs a template");
   if (triggers && !reset) throw new TypeError('triggers needs an account for each worker; set reset to "file"');
@@ -129,4 +132,4 @@ async function startRun(settings, root) {
   return { run, stop };
 }
 
-module.exports = { startRun };
+module.exports = { isPort, startRun, valuesOf };

@@ -84,6 +84,27 @@ test("withPartita warns of settings that it replaces", (t) => {
   assert.match(mock.calls[0].arguments[0], /ignores globals.partita/);
 });
 
+const partitaRun = path.join(directoryOf("partita"), "bin/partita-run.js");
+
+test("partita-run gives a set-up script and any runner one account", async () => {
+  const script = `node -e "require('./global-setup.js')()" && node --test --test-reporter=tap any-runner.js`;
+  const words = [partitaRun, "--redirect", String(decoy.address().port), "--memory=256M", "--", "sh", "-c", script];
+  // With this variable, the inner runner would take itself for a file of this one.
+  assert.match(await run(words, {}, { NODE_TEST_CONTEXT: undefined }), /# pass 5\n# fail 0/);
+  assert.deepEqual(received, []);
+});
+
+test("with partita-run, a program without the hook shares the data at the server's port", async () => {
+  const free = http.createServer();
+  await once(free.listen(0, "127.0.0.1"), "listening");
+  const { port } = free.address();
+  await once(free.close(), "close");
+  const create = `NODE_OPTIONS= DECOY=http://127.0.0.1:${port} node -e "require('./tables.js').create('Script')"`;
+  const script = `${create} && node -e "require('./tables.js').tables().then(console.log)"`;
+  assert.match(await run([partitaRun, "--port", String(port), "--", "sh", "-c", script]), /^Script$/m);
+  assert.deepEqual(received, []);
+});
+
 test("wrong settings are refused", async () => {
   const { startRun } = require(path.join(directoryOf("partita"), "lib/run.js"));
   await assert.rejects(startRun({ reset: true }, "."), /reset must be/);

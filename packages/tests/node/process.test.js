@@ -10,6 +10,7 @@ const { start } = require("partita");
 const { init, keys, until } = require("./orders.js");
 
 const command = path.join(require.resolve("partita/package.json"), "..", "bin", "partita.js");
+const RUN = [path.join(command, "..", "partita-run.js"), "--memory=256M"];
 const START = [command, "start", "--in-memory", "--port", "0"];
 
 // The temporary directory of each test's servers also marks their processes.
@@ -72,6 +73,31 @@ test("the command has the program's exit status", () => {
   assert.equal(result.status, 2);
   assert.match(result.stderr, /port/);
 });
+
+test("partita-run has its command's exit status, and names wrong arguments", async () => {
+  for (const [words, status, message] of [
+    [["--", "sh", "-c", "echo failed >&2; exit 7"], 7, /^failed\n$/],
+    [["--", "no-such-runner"], 127, /no-such-runner/],
+    [["mocha"], 1, /usage: partita-run/],
+    [["--redirect=x", "--", "sh"], 1, /--redirect needs a port/],
+    [["--inti=tables", "--", "sh"], 1, /--inti/],
+  ]) {
+    const result = spawnSync(process.execPath, [...RUN, ...words], { encoding: "utf8" });
+    assert.match(result.stderr, message);
+    assert.equal(result.status, status);
+  }
+  await nothingIsLeft();
+});
+
+for (const signal of ["SIGKILL", "SIGTERM"]) {
+  test(`partita-run leaves neither its server nor its command after ${signal}`, async () => {
+    const program = "console.log('ready'); setTimeout(() => {}, 600_000)";
+    const parent = await ready([...RUN, "--", process.execPath, "-e", program, temporary]);
+    parent.kill(signal);
+    assert.deepEqual(await once(parent, "exit"), [null, signal]);
+    await nothingIsLeft();
+  });
+}
 
 test("an unsupported platform gets one line", () => {
   const program = `Object.defineProperty(process, "platform", { value: "win32" }); require(process.argv[1])`;
