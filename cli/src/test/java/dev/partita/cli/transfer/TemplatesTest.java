@@ -116,6 +116,7 @@ class TemplatesTest extends TransferFixture {
         "{'terraform_version':'1','resources':[{'type':'aws_dynamodb_table'}]}",
         "Terraform"
       },
+      {"cut.tfstate", "{'terraform_version':'1','resources':[{'type':'aws_s3'}", "JSON"},
       {"main.tf.json", "{'resource':{'aws_dynamodb_table':{}}}", "Terraform"},
       {"t.yml", "resources:\n  Resources: ${file(none.yml)}", "file(none.yml)"},
       {"t.yml", "resources: ${file(tables.js)}", "serverless print"},

@@ -90,12 +90,22 @@ public final class SchemaFile {
     }
     String text = TextReader.readAll(file, null, CHARS_MAX);
     if (TERRAFORM_STATE.matcher(text).find()) {
-      return !text.contains("_dynamodb_");
+      return !text.contains("_dynamodb_") && isComplete(text);
     }
     if (text.contains("aws_dynamodb_table") || text.contains("dynamodb-table")) {
       throw new IOException(file + ": " + TERRAFORM_ADVICE);
     }
     return true;
+  }
+
+  /** A truncated state may have lost its tables. */
+  private static boolean isComplete(String json) {
+    try {
+      var _ = JsonTree.parse(json.getBytes(StandardCharsets.UTF_8));
+      return true;
+    } catch (IOException invalid) {
+      return false;
+    }
   }
 
   /** Whether JSON that starts like this is a template, or a state or plan of Terraform. */
