@@ -48,10 +48,16 @@ public final class Graph {
   private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long COMMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long QUIET_COMMIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final long SAMPLE_REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
   private static final Backoff RETRY = new Backoff(1_000, 60_000);
 
   /** Failures to open that may be transient cause a rebuild after this many in a row. */
   private static final int OPEN_ATTEMPTS = 5;
+
+  /** Sampling searches rests this many times as long as it works; less until it has a result. */
+  private static final int SAMPLE_REST = 200;
+
+  private static final int FIRST_SAMPLES_REST = 4;
 
   private final ReplicationGroup group;
   private final String tableName;
@@ -82,6 +88,7 @@ public final class Graph {
   private long changedNanos;
   private long publishedNanos;
   private long committedNanos;
+  private long sampleNanos;
   private long retryNanos;
   private long retryDelayMillis;
   private int failedOpens;
@@ -129,6 +136,7 @@ public final class Graph {
     this.changedNanos = retryNanos;
     this.publishedNanos = retryNanos;
     this.committedNanos = retryNanos;
+    this.sampleNanos = retryNanos;
     group.observers().add(observer);
   }
 
@@ -298,7 +306,19 @@ public final class Graph {
       committedNanos = now;
       retryDelayMillis = isSettled ? 0 : retryDelayMillis;
     }
+    if (reconciliation == null && !isMeasuring) {
+      sampleRecall(present);
+    }
     return isBusy || isMeasuring;
+  }
+
+  private void sampleRecall(GraphFiles present) throws IOException {
+    long began = clock.monotonicNanos();
+    if (began - sampleNanos >= 0 && present.sampleRecall()) {
+      long ended = clock.monotonicNanos();
+      long rest = (ended - began) * (present.isSampled() ? SAMPLE_REST : FIRST_SAMPLES_REST);
+      sampleNanos = ended + Math.min(rest, SAMPLE_REST_NANOS_MAX);
+    }
   }
 
   private boolean reconcile(GraphFiles present, Reconciliation running) throws IOException {

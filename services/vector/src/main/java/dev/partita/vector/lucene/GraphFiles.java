@@ -47,6 +47,7 @@ public final class GraphFiles implements Closeable {
   private final RowDocuments documents;
   private final GraphBudget budget;
   private final Beams beams;
+  private final SampledRecall sampled;
   private final Directory directory;
   private final IndexWriter writer;
   private final ReaderManager readers;
@@ -57,6 +58,7 @@ public final class GraphFiles implements Closeable {
       throws IOException {
     this.documents = new RowDocuments(schema);
     this.beams = new Beams(recall, documents.similarity(), budget.pause());
+    this.sampled = new SampledRecall(recall);
     this.budget = budget;
     this.directory = new MMapDirectory(path, NoLockFactory.INSTANCE);
     IndexWriter opened = null;
@@ -175,7 +177,7 @@ public final class GraphFiles implements Closeable {
 
   /** The graph as it was last published. Close it soon. */
   public GraphView view() throws IOException {
-    return new GraphView(readers.acquire(), documents, beams);
+    return new GraphView(readers.acquire(), documents, beams, sampled);
   }
 
   /** Measures the recall of the published segments a little further; false if it is known. */
@@ -188,9 +190,21 @@ public final class GraphFiles implements Closeable {
     }
   }
 
-  /** The measured recall; empty until it is known. */
+  /** Measures the recall of a search since the last call; false if there was none. */
+  public boolean sampleRecall() throws IOException {
+    try (GraphView view = view()) {
+      return sampled.step(view, budget.pause());
+    }
+  }
+
+  /** Whether enough searches were sampled for {@link #recall} to be theirs. */
+  public boolean isSampled() {
+    return sampled.recall().isPresent();
+  }
+
+  /** The recall of sampled searches, or else of the graph's own rows; empty until it is known. */
   public OptionalDouble recall() {
-    return beams.recall();
+    return isSampled() ? sampled.recall() : beams.recall();
   }
 
   /** Discards what is not committed. Open views stay usable. */

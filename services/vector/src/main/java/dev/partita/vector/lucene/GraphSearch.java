@@ -29,8 +29,10 @@ public final class GraphSearch {
   static final int WALK_COST = 14;
 
   private static final int BATCH = 16;
+  private static final int BATCHES_PER_PAUSE = 64;
 
   private final byte[] code;
+  private final Runnable pause;
   private final VectorSimilarityFunction function;
   private final List<Segment> segments = new ArrayList<>();
   private long matches;
@@ -51,8 +53,10 @@ public final class GraphSearch {
       RowDocuments documents,
       float[] vector,
       @Nullable Query filter,
-      ToIntFunction<LeafReader> widthMin)
+      ToIntFunction<LeafReader> widthMin,
+      Runnable pause)
       throws IOException {
+    this.pause = pause;
     code = documents.code(vector);
     function = documents.similarity();
     Weight weight = filter == null ? null : weight(reader, filter);
@@ -144,7 +148,10 @@ public final class GraphSearch {
     DocIdSetIterator documents = segment.accepted.iterator();
     int[] batch = new int[BATCH];
     float[] scores = new float[BATCH];
-    for (int size = BATCH; size == BATCH; ) {
+    for (int size = BATCH, batches = 1; size == BATCH; batches++) {
+      if (batches % BATCHES_PER_PAUSE == 0) {
+        pause.run();
+      }
       for (size = 0; size < BATCH && documents.nextDoc() != DocIdSetIterator.NO_MORE_DOCS; size++) {
         batch[size] = documents.docID();
       }

@@ -20,12 +20,14 @@ public final class GraphView implements Closeable {
   private final DirectoryReader reader;
   private final RowDocuments documents;
   private final Beams beams;
+  private final SampledRecall sampled;
 
   /** The documents that {@link #confirm} has found; null unless a comparison has begun. */
   private @Nullable FixedBitSet confirmed;
 
-  GraphView(DirectoryReader reader, RowDocuments documents, Beams beams) {
+  GraphView(DirectoryReader reader, RowDocuments documents, Beams beams, SampledRecall sampled) {
     this.beams = beams;
+    this.sampled = sampled;
     this.reader = reader;
     this.documents = documents;
   }
@@ -37,12 +39,25 @@ public final class GraphView implements Closeable {
    */
   public GraphSearch search(float[] vector, byte @Nullable [] scope, RowFilter filter, int topK)
       throws IOException {
+    var sample = new SampledRecall.Sample(vector, documents.query(scope, filter), topK);
+    sampled.offer(sample);
+    return search(sample, sampled.widening(), () -> {});
+  }
+
+  /** The same with beams that are {@code widening} times wider; infinity scans all segments. */
+  GraphSearch search(SampledRecall.Sample sample, double widening, Runnable pause)
+      throws IOException {
+    int usual = sample.topK() + extraCandidates();
     return new GraphSearch(
         reader,
         documents,
-        vector,
-        documents.query(scope, filter),
-        segment -> beams.width(segment, topK));
+        sample.vector(),
+        sample.filter(),
+        segment -> {
+          int width = beams.width(segment, sample.topK());
+          return widening == 1 ? width : (int) (Math.max(width, usual) * widening);
+        },
+        pause);
   }
 
   /** How many candidates beyond TopK a search asks for at first. */
