@@ -18,6 +18,7 @@ import dev.partita.cli.bench.AccessBenchmark;
 import dev.partita.cli.bench.AccessReport;
 import dev.partita.cli.bench.AccountRatesCommand;
 import dev.partita.cli.bench.CompareCommand;
+import dev.partita.cli.bench.CostCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.MigrationRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
@@ -191,6 +192,7 @@ final class BenchCommand implements Callable<Integer> {
           .addSubcommand(new AccountRatesCommand(surroundings))
           .addSubcommand(new MigrationRatesCommand(surroundings))
           .addSubcommand(new VectorsCommand(surroundings))
+          .addSubcommand(new CostCommand(surroundings))
           .addSubcommand(new TablesCommand(surroundings))
           .addSubcommand(new RestoreRatesCommand())
           .addSubcommand(new EncryptionRatesCommand());

@@ -6,9 +6,7 @@ import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.harness.ChildProcesses;
 import dev.partita.bench.harness.ServerProcess;
-import dev.partita.cli.cert.LocalCertificates;
 import dev.partita.cli.options.AdminClient;
-import dev.partita.client.AwsProfile;
 import dev.partita.client.Credentials;
 import dev.partita.client.Endpoint;
 import dev.partita.client.ServerTrust;
@@ -17,7 +15,6 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,18 +117,12 @@ public final class AccessBenchmark {
   }
 
   private Map<String, Variant> start(ChildProcesses servers) throws IOException {
-    LocalCertificates files = new LocalCertificates(servers.directory().resolve("certificates"));
-    files.issue("bench", List.of(), Instant.ofEpochMilli(clock.wallMillis()));
+    SecuredServers secured = new SecuredServers(servers.directory(), clock);
     Variant signed = closed(servers, SIGNED, Optional.empty(), "--auth=required");
     Variant policies = closed(servers, MANY_POLICIES, Optional.empty(), "--auth=required");
     Variant tls =
         closed(
-            servers,
-            TLS,
-            Optional.of(ServerTrust.only(files.authority())),
-            "--auth=required",
-            "--tls-cert=" + files.certificate(),
-            "--tls-key=" + files.key());
+            servers, TLS, Optional.of(secured.trust()), secured.options().toArray(String[]::new));
     ServerProcess open = ServerProcess.start(servers, OPEN, Map.of());
     Map<String, Variant> variants = new LinkedHashMap<>();
     variants.put(
@@ -149,11 +140,7 @@ public final class AccessBenchmark {
       throws IOException {
     Path data = servers.directory().resolve(variant);
     ServerProcess server = ServerProcess.start(servers, variant, Map.of(), options);
-    String file = data.resolve("administrator.credentials").toString();
-    Credentials keys =
-        AwsProfile.find("default", Map.of("AWS_SHARED_CREDENTIALS_FILE", file))
-            .orElseThrow(() -> new IOException("the server did not write " + file))
-            .credentials(REGION);
+    Credentials keys = SecuredServers.administrator(data);
     return new Variant(server, new Endpoint(server.address(), REGION, Optional.of(keys), trust));
   }
 

@@ -102,11 +102,16 @@ public final class ChildProcesses implements AutoCloseable {
   }
 
   private static URI readyAddress(Child node) throws IOException {
+    URI address = announcedAddress(node);
+    ServerPages.fetch(address.resolve("/_partita/health/ready"), null);
+    return address;
+  }
+
+  /** The address that a server has printed. Throws until it has. */
+  public static URI announcedAddress(Child node) throws IOException {
     for (String line : Files.readAllLines(node.log, ISO_8859_1)) {
       if (line.startsWith(READY)) {
-        URI address = URI.create(line.substring(READY.length()).strip());
-        ServerPages.fetch(address.resolve("/_partita/health/ready"), null);
-        return address;
+        return URI.create(line.substring(READY.length()).strip());
       }
     }
     throw new IOException("it is not ready");

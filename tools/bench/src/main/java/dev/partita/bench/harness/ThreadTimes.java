@@ -33,6 +33,34 @@ public final class ThreadTimes {
     }
   }
 
+  /** Counts the processor time of some processes from its creation, also of threads that end. */
+  public static final class Stopwatch {
+    private final List<ProcessHandle> processes;
+    private final ThreadTimes before;
+    private final long startNanos;
+
+    public Stopwatch(List<ProcessHandle> processes) {
+      this.processes = processes;
+      this.before = of(processes);
+      this.startNanos = totalNanos();
+    }
+
+    /** The time so far, without the JIT compiler's threads. */
+    public long nanosWithoutCompilers() {
+      long nanos = totalNanos() - startNanos;
+      ThreadTimes used = new ThreadTimes();
+      used.add(before, of(processes));
+      for (Use use : used.threads.values()) {
+        nanos -= use.name.contains(" CompilerThre") ? use.cpuNanos : 0;
+      }
+      return nanos;
+    }
+
+    private long totalNanos() {
+      return processes.stream().mapToLong(each -> new ProcessUse(each).cpuTime().toNanos()).sum();
+    }
+  }
+
   /** Reads the counters now. */
   public static ThreadTimes of(List<ProcessHandle> processes) {
     ThreadTimes times = new ThreadTimes();

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** One server or a cluster, with its object store and Kinesis stream. */
 final class Deployment {
@@ -147,26 +146,15 @@ final class Deployment {
 
   /** The processor time of all nodes during an action, without the JIT compiler's threads. */
   double processorMillis(Action action) throws IOException, InterruptedException {
-    List<ProcessHandle> handles = uses().stream().map(ProcessUse::process).toList();
-    ThreadTimes before = ThreadTimes.of(handles);
-    long nanos = -processorNanos();
+    var time = new ThreadTimes.Stopwatch(uses().stream().map(ProcessUse::process).toList());
     action.run();
-    nanos += processorNanos();
-    ThreadTimes threads = new ThreadTimes();
-    threads.add(before, ThreadTimes.of(handles));
-    for (ThreadTimes.Use use : threads.byKind(Map.of())) {
-      nanos -= use.name().contains(" CompilerThre") ? use.cpuNanos() : 0;
-    }
+    long nanos = time.nanosWithoutCompilers();
     checkRunning();
     return nanos / 1e6;
   }
 
   double residentBytesMax() {
     return uses().stream().mapToDouble(ProcessUse::residentBytes).max().orElse(Double.NaN);
-  }
-
-  private long processorNanos() {
-    return uses().stream().mapToLong(use -> use.cpuTime().toNanos()).sum();
   }
 
   /**

@@ -40,7 +40,8 @@ final class PartitaVectors {
       """;
 
   private final Images images;
-  private final URI address;
+  final URI address;
+  final ProcessHandle process;
   private final ApiClient api;
   private final String[] components = new String[256];
   private int indexes;
@@ -51,6 +52,7 @@ final class PartitaVectors {
     ChildProcesses.Child node =
         processes.partita(launcher, processes.directory().resolve(name), SERVER_MEBIBYTES, options);
     this.images = images;
+    this.process = node.process().toHandle();
     this.address = processes.awaitReady(List.of(node)).getFirst();
     this.api = new ApiClient(new Endpoint(address, "us-east-1", Optional.empty()));
     Arrays.setAll(
@@ -165,6 +167,10 @@ final class PartitaVectors {
   }
 
   private byte[] request(String table, Filter filter, int query) {
+    return HttpSession.request(address, "SearchVectors", searchBody(table, filter, query));
+  }
+
+  StringBuilder searchBody(String table, Filter filter, int query) {
     StringBuilder body =
         new StringBuilder("{\"TableName\":\"" + table + "\",\"IndexName\":\"images\",");
     if (filter != Filter.NONE) {
@@ -178,7 +184,6 @@ final class PartitaVectors {
     body.append("\"ProjectionExpression\":\"id\",\"TopK\":")
         .append(Images.TOP_K)
         .append(",\"SearchVector\":");
-    return HttpSession.request(
-        address, "SearchVectors", append(body, images.query(query)).append('}'));
+    return append(body, images.query(query)).append('}');
   }
 }

@@ -12,6 +12,7 @@ import dev.partita.base.Clock;
 import dev.partita.bench.Call;
 import dev.partita.bench.RecordingServer;
 import dev.partita.bench.harness.Items;
+import dev.partita.bench.harness.Pages;
 import dev.partita.bench.harness.ProcessUse;
 import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
@@ -160,7 +161,7 @@ class WorkTest {
 
   @Test
   void aShortPageOfAQueryIsAnError() {
-    var queries = QueryPages.queries(new SplittableRandom(1));
+    var queries = Pages.queries(new SplittableRandom(1));
     assertNull(queries.check(queries.next(), "],\"Count\":20,\"ScannedCount\":20}"));
     assertEquals("missing item", queries.check(queries.next(), "\"ScannedCount\":2}"));
   }

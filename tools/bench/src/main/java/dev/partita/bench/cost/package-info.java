@@ -1,0 +1,10 @@
+/**
+ * Measures the servers' processor time for each request, against another build, for {@code partita
+ * bench cost}. It starts its own servers on loopback.
+ */
+@Internal
+@NullMarked
+package dev.partita.bench.cost;
+
+import dev.partita.base.Internal;
+import org.jspecify.annotations.NullMarked;
