@@ -35,16 +35,17 @@ def _create(original: Any, name: str, resource: dict[str, Any], *arguments: Any,
         return table
     client = _client(table.region_name)
 
-    def call(operation: str, members: dict[str, Any]) -> None:
+    def call(operation: str, members: dict[str, Any]) -> Any:
         shape = client.meta.service_model.operation_model(client.meta.method_to_api_mapping[operation]).input_shape
-        getattr(client, operation)(**_as_member(shape, {**members, "TableName": name}))
+        return getattr(client, operation)(**_as_member(shape, {**members, "TableName": name}))
 
     properties = {key: value for key, value in resource["Properties"].items() if value not in (None, [])}
     # A template's key and policy are resources of moto, which the server does not know.
     members = {key: value for key, value in properties.items() if key not in ("SSESpecification", "ResourcePolicy")}
     if "StreamSpecification" in members:
         members["StreamSpecification"] = {**members["StreamSpecification"], "StreamEnabled": True}
-    call("create_table", members)
+    # The stack's StreamArn ends with this label.
+    table.latest_stream_label = call("create_table", members)["TableDescription"].get("LatestStreamLabel")
     if str(properties.get("TimeToLiveSpecification", {}).get("Enabled")).lower() == "true":
         call("update_time_to_live", properties)
     return table

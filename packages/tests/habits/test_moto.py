@@ -62,6 +62,7 @@ def test_a_stack_creates_and_deletes_its_table():
     described = client.describe_table(TableName="Stacked")["Table"]
     assert described["ProvisionedThroughput"]["ReadCapacityUnits"] == 5
     assert described["StreamSpecification"]["StreamViewType"] == "NEW_IMAGE"
+    assert table.describe()["TableDescription"]["LatestStreamArn"] == described["LatestStreamArn"]
     assert client.describe_time_to_live(TableName="Stacked")["TimeToLiveDescription"]["AttributeName"] == "expires"
     table.delete("123456789012", "us-east-1")
     assert "Stacked" not in tables()
