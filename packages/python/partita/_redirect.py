@@ -10,6 +10,7 @@ import json
 import os
 import re
 import sys
+import warnings
 from collections.abc import Callable, Sequence
 from contextvars import ContextVar
 from importlib.machinery import ModuleSpec
@@ -129,6 +130,8 @@ def _redirect(request: Any) -> None:
     own, edits = _route["account"], []
     if (is_for_emulator or moto_account) and _header(request, "X-Amz-Target").endswith(".CreateTable"):
         edits.append(_as_active)
+        if moto_account and isinstance(request.data, bytes):
+            request.data = _with_valid_capacity(request.data)
     if moto_account and destination.endswith(own) and isinstance(request.data, bytes):
         scope = re.search(r"/([a-z0-9-]+)/dynamodb/aws4_request", authorization)
         request.data = _with_arns(moto_account, _route["region"], own, request.data)
@@ -139,6 +142,32 @@ def _redirect(request: Any) -> None:
 def _as_active(body: bytes) -> bytes:
     """The table is ready when CreateTable returns. Emulators say so; the server, like AWS, does not."""
     return body.replace(b'Status":"CREATING"', b'Status":"ACTIVE"')
+
+
+def _with_valid_capacity(body: bytes) -> bytes:
+    """Repairs the capacity in a CreateTable that moto accepts and AWS does not. Suites for moto
+    often omit it, as PynamoDB's `create_table()` does."""
+    table = json.loads(body)
+    key, indexes = "ProvisionedThroughput", table.get("GlobalSecondaryIndexes") or []
+
+    def has_units(owner: dict[str, Any]) -> bool:
+        return all((owner.get(key) or {}).get(units) for units in ("ReadCapacityUnits", "WriteCapacityUnits"))
+
+    if table.get(key) is not None and not has_units(table):
+        del table[key]
+        table["BillingMode"] = "PAY_PER_REQUEST"
+    for index in indexes:
+        if table.get("BillingMode") == "PAY_PER_REQUEST":
+            index.pop(key, None)
+        elif has_units(table) and not has_units(index):
+            index[key] = table[key]
+    if table == json.loads(body):
+        return body
+    warnings.warn(
+        f"AWS would reject the capacity of table {table.get('TableName')}, which Partita accepts only within moto's "
+        f"mocks: give {key} to the table and each global index, or to none with BillingMode PAY_PER_REQUEST"
+    )
+    return json.dumps(table).encode()
 
 
 def _with_arns(old_account: str, region: str, account: str, body: bytes) -> bytes:

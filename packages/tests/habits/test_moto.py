@@ -5,6 +5,8 @@ import unittest
 import boto3
 import moto
 import pytest
+from botocore.config import Config
+from botocore.exceptions import ClientError
 from shop import client, create, keys, put, tables
 
 mock_aws = getattr(moto, "mock_aws", None) or moto.mock_dynamodb
@@ -42,6 +44,49 @@ def test_tables_are_active_and_have_the_arns_of_moto():
     dynamodb.tag_resource(ResourceArn=arn, Tags=[{"Key": "a", "Value": "b"}])
     dynamodb.put_item(TableName=arn, Item={"id": {"S": arn}, "TableArn": {"S": arn}})
     assert client.get_item(TableName="Mocked", Key={"id": {"S": arn}})["Item"]["TableArn"] == {"S": arn}
+
+
+def create_with_index(table, index):
+    key = {"KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}]}
+    # PynamoDB also leaves the validation to the server.
+    return boto3.client("dynamodb", config=Config(parameter_validation=False)).create_table(
+        TableName="Indexed",
+        AttributeDefinitions=[{"AttributeName": "id", "AttributeType": "S"}],
+        GlobalSecondaryIndexes=[{"IndexName": "ById", "Projection": {"ProjectionType": "ALL"}, **key, **index}],
+        **key,
+        **table,
+    )["TableDescription"]
+
+
+FIVE = {"ProvisionedThroughput": {"ReadCapacityUnits": 5, "WriteCapacityUnits": 5}}
+EMPTY = {"ProvisionedThroughput": {}}
+# What PynamoDB sends for a model without capacity.
+NULLS = {"ProvisionedThroughput": {"ReadCapacityUnits": None, "WriteCapacityUnits": None}}
+ZEROS = {"ProvisionedThroughput": {"ReadCapacityUnits": 0, "WriteCapacityUnits": 0}}
+ON_DEMAND = {"BillingMode": "PAY_PER_REQUEST"}
+
+
+@pytest.mark.parametrize(
+    "table, index, units",
+    [(NULLS, {}, 0), (ZEROS, ZEROS, 0), (EMPTY, FIVE, 0), (FIVE, {}, 5), (FIVE, ZEROS, 5), (ON_DEMAND, FIVE, 0)],
+)
+def test_only_a_mock_accepts_the_capacity_that_moto_accepts(table, index, units):
+    with pytest.raises(ClientError, match="ValidationException"):
+        create_with_index(table, index)
+    with mock_aws(), pytest.warns(UserWarning, match="AWS would reject .* table Indexed"):
+        created = create_with_index(table, index)
+    for each in created, *created["GlobalSecondaryIndexes"]:
+        assert each["ProvisionedThroughput"]["ReadCapacityUnits"] == units
+
+
+@pytest.mark.filterwarnings("error:AWS would reject")
+def test_other_capacity_is_left_as_it_is():
+    for table in {}, {**ON_DEMAND, **FIVE}:
+        with mock_aws(), pytest.raises(ClientError, match="ValidationException"):
+            create_with_index(table, {})
+    for table, index in (FIVE, FIVE), (ON_DEMAND, {}):
+        with mock_aws():
+            assert create_with_index(table, index)["TableName"] == "Indexed"
 
 
 @mock_aws
