@@ -4,6 +4,7 @@ import os
 from urllib.parse import urlsplit
 
 from ._account import Account
+from ._redirect import with_site
 
 # They select other credentials, or make an SDK ignore or refuse the endpoint.
 _REMOVED = (
@@ -29,11 +30,9 @@ def client_variables(account: Account, region: str) -> dict[str, str | None]:
         hosts = [*no_proxy.split(","), urlsplit(account.endpoint).hostname]
         no_proxy = ",".join(dict.fromkeys(host for host in hosts if host))
     endpoint = f"{account.endpoint}/account/{account.id}"
-    site = os.path.join(os.path.dirname(os.path.abspath(__file__)), "_site")
-    path = [site, *os.environ["PYTHONPATH"].split(os.pathsep)] if os.environ.get("PYTHONPATH") else [site]
     return {
         **dict.fromkeys(_REMOVED),
-        "PYTHONPATH": os.pathsep.join(dict.fromkeys(path)),
+        "PYTHONPATH": with_site(os.environ.get("PYTHONPATH")),
         "AWS_ENDPOINT_URL_DYNAMODB": endpoint,
         "AWS_ENDPOINT_URL_DYNAMODB_STREAMS": endpoint,
         "AWS_REGION": region,

@@ -21,7 +21,10 @@ from urllib.parse import urlsplit
 
 # Child processes inherit `_route` in this variable.
 _VARIABLE = "SHARED_PARTITA_WORKER"
+# They load this module from this directory on their PYTHONPATH.
+_SITE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "_site")
 _INHERITED_MAX = 200
+_ARGUMENTS_BEFORE_ENV = 10  # Of subprocess.Popen.
 _KEY = re.compile(r"Credential=(\d{12})/")
 _AWS_HOST = re.compile(r"\.(amazonaws\.com(\.cn)?|api\.aws)$")
 # Attribute values have the name of their type, so this never matches the data of an item.
@@ -92,6 +95,11 @@ def inherit() -> None:
         _route.update(inherited["route"])
         _allowed.update(dict.fromkeys(inherited["allowed"]))
         _install()
+
+
+def with_site(search_path: str | None) -> str:
+    """The PYTHONPATH with which a child process calls `inherit`."""
+    return os.pathsep.join(dict.fromkeys([_SITE, *search_path.split(os.pathsep)] if search_path else [_SITE]))
 
 
 def _destination(url: str, authorization: str) -> str | None:
@@ -231,6 +239,16 @@ def _listen(original: Any, server: Any) -> None:
         _allow(f"127.0.0.1:{server.server_address[1]}")
 
 
+def _start_process(original: Any, process: Any, *arguments: Any, **named: Any) -> None:
+    """Tests often replace the PYTHONPATH of their child processes."""
+    environment = os.environ if named.get("env") is None else named["env"]
+    if _route and _VARIABLE in environment and len(arguments) <= _ARGUMENTS_BEFORE_ENV:
+        given = os.fsdecode(environment.get("PYTHONPATH", ""))
+        if given.split(os.pathsep)[0] != _SITE:
+            named["env"] = {**environment, "PYTHONPATH": with_site(given)}
+    original(process, *arguments, **named)
+
+
 @functools.lru_cache(maxsize=None)
 def _install() -> None:
     # aiobotocore inherits all these methods, and PynamoDB calls them. Requests are signed before
@@ -241,6 +259,7 @@ def _install() -> None:
     patch("botocore.credentials", "EnvProvider", "__init__", _key_provider)
     patch("botocore.session", "Session", "get_config_variable", _config_variable)
     patch("socketserver", "TCPServer", "server_activate", _listen)
+    patch("subprocess", "Popen", "__init__", _start_process)
 
 
 def patch(module: str, owner: str, method: str, wrapper: Callable[..., Any], required: bool = True) -> None:

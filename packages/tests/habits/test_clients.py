@@ -83,6 +83,14 @@ print(*shop.tables(boto3.client("dynamodb", endpoint_url={partita.endpoint!r})))
         assert (keys("Orders", by_key), keys("Orders")) == ({"child", "options"}, {"child"})
 
 
+def test_a_child_process_with_its_own_search_path(monkeypatch):
+    script = f"import conftest, boto3, shop; print(*shop.tables(boto3.client('dynamodb', endpoint_url={DECOY!r})))"
+    command, path = [sys.executable, "-c", script], os.pathsep.join(sys.path)
+    assert "Orders" in subprocess.check_output(command, env={**os.environ, "PYTHONPATH": path}, text=True)
+    monkeypatch.setenv("PYTHONPATH", path)
+    assert "Orders" in subprocess.check_output(command, text=True)
+
+
 class Broken(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
