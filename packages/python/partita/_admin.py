@@ -16,7 +16,10 @@ def request(endpoint: str, path: str, parameters: dict[str, Any] | None, subject
     address = urlsplit(endpoint).netloc
     with closing(http.client.HTTPConnection(address, timeout=TIMEOUT_SECONDS)) as connection:
         method, body = ("GET", None) if parameters is None else ("POST", json.dumps(parameters))
-        connection.request(method, "/_partita/" + path, body, {"Content-Type": "application/json"})
+        try:
+            connection.request(method, "/_partita/" + path, body, {"Content-Type": "application/json"})
+        except ConnectionRefusedError as refused:
+            raise ConnectionRefusedError(refused.errno, f"Partita is no longer running at {endpoint}") from None
         response = connection.getresponse()
         content = response.read().decode()
     if response.status != 200:

@@ -8,7 +8,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import asdict, dataclass
 from typing import Any
 
@@ -184,3 +184,5 @@ def worker_account(settings: Settings, resets: bool) -> Iterator[WorkerAccount]:
         cleanup.callback(worker.stop_triggers)
         cleanup.enter_context(follow_moto(worker._states))
         yield worker
+        with suppress(ConnectionRefusedError):  # A server that has died has no accounts to drop.
+            cleanup.close()

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import difflib
 from collections.abc import Iterator
 from contextlib import ExitStack
 from typing import Any
@@ -33,6 +34,27 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addini("partita_triggers", "run the stream handlers of partita_template", "bool", False)
     parser.addini("partita_trigger_options", "more options of partita triggers", type="args")
     parser.addini("partita_advise", "report at the end of the run: true, or options of partita advise", type="args")
+
+
+def _check_flags(config: pytest.Config) -> None:
+    for name in "partita_worker", "partita_reset", "partita_triggers":
+        try:
+            config.getini(name)
+        except (ValueError, TypeError):
+            raise pytest.UsageError(f"{name} must be true or false") from None
+
+
+def _check_names(config: pytest.Config) -> None:
+    """pytest at most warns of an unknown setting. With a misspelt partita_worker, tests could reach AWS."""
+    # It has no public list of them, and this plugin must load in any version.
+    known = getattr(getattr(config, "_parser", None), "_inidict", None)
+    if not known:
+        return
+    given = [*getattr(config, "_get_unknown_ini_keys", list)(), *(config.getoption("override_ini", None) or ())]
+    for name in (each.split("=")[0] for each in given):
+        if name.startswith("partita") and name not in known:
+            closest = difflib.get_close_matches(name, known, n=1, cutoff=0)[0]
+            raise pytest.UsageError(f"unknown setting {name}; did you mean {closest}?")
 
 
 def _advise_words(config: pytest.Config) -> list[str] | None:
@@ -72,6 +94,7 @@ def _worker_settings(config: pytest.Config) -> Settings | None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
     """Sets the variables before conftest.py can import the application."""
+    _check_flags(early_config)
     settings = _worker_settings(early_config)
     _advise_words(early_config)  # Refuses a wrong value before any test runs.
     if settings is not None:
@@ -85,6 +108,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    _check_names(config)  # Not earlier: conftest.py may add settings.
     config.addinivalue_line(
         "markers", "partita(init=None, options=()): overrides partita_init and partita_options"
     )

@@ -125,6 +125,42 @@ def test_a_setting_without_effect_is_refused(tmp_path, setting):
     assert f"{setting.split()[0]} needs partita_worker" in result.stdout
 
 
+@pytest.mark.parametrize(
+    "in_file, words, message",
+    [
+        ("partita_wroker = true", [], "unknown setting partita_wroker; did you mean partita_worker?"),
+        ("", ["-o", "partita-worker=true"], "unknown setting partita-worker; did you mean partita_worker?"),
+        ("", ["-o", "partita_reset=file"], "partita_reset must be true or false"),
+    ],
+)
+def test_a_misspelt_setting_is_refused(tmp_path, in_file, words, message):
+    (tmp_path / "pytest.ini").write_text(f"[pytest]\n{in_file}\npartita_own = 1\n")
+    (tmp_path / "conftest.py").write_text("def pytest_addoption(parser): parser.addini('partita_own', '')\n")
+    result = python(tmp_path, {}, "-m", "pytest", *words)
+    assert result.returncode == pytest.ExitCode.USAGE_ERROR
+    assert f"ERROR: {message}" in result.stdout
+
+
+def test_a_run_whose_server_has_died_says_so(tmp_path):
+    (tmp_path / "test_killed.py").write_text(
+        """
+import os, signal, subprocess
+
+def test_kills():
+    for line in subprocess.check_output(["ps", "-Aww", "-o", "pid=,ppid=,args="], text=True).splitlines():
+        pid, parent, *words = line.split()
+        if int(parent) == os.getpid() and "supervised" in words:
+            os.kill(int(pid), signal.SIGKILL)
+            os.waitpid(int(pid), 0)
+
+def test_next(): pass
+"""
+    )
+    result = python(tmp_path, {}, "-m", "pytest", "-o", "partita_worker=true", "--tb=line")
+    assert "Partita is no longer running at http://127.0.0.1:" in result.stdout, result.stdout
+    assert "1 passed, 2 errors" in result.stdout.splitlines()[-1], result.stdout
+
+
 def test_a_template_gives_the_worker_its_tables_and_variables(tmp_path):
     (tmp_path / "pytest.ini").write_text(
         f"[pytest]\npartita_worker = true\npartita_template = {TABLES.parent / 'template.yaml'}\n"
