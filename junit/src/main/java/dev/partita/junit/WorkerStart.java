@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -24,7 +26,8 @@ import org.junit.jupiter.api.extension.TestWatcher;
  * TestInstancePreConstructCallback, which the JUnit 5.8 of Spring Boot 2.7 lacks.
  */
 final class WorkerStart
-    implements BeforeAllCallback,
+    implements ExecutionCondition,
+        BeforeAllCallback,
         AfterEachCallback,
         TestWatcher,
         InvocationInterceptor,
@@ -49,6 +52,41 @@ final class WorkerStart
     return context.getParent().map(WorkerStart::nearest).orElse(null);
   }
 
+  /**
+   * Disables nothing. It is the only notice before the beforeAll of an extension that is declared
+   * earlier. The class is entered only if that sends a request: a later condition may disable the
+   * class, and Spring's beforeAll may discard the cached context.
+   */
+  @Override
+  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    if (context.getTestMethod().isEmpty() && nearest(context) != null) {
+      context.getStore(NAMESPACE).put(Entry.class, new Entry());
+      Redirection.enterOnRequest(() -> enterForRequest(context));
+    }
+    return ConditionEvaluationResult.enabled("@PartitaWorker disables no test");
+  }
+
+  /** Ends the offer to enter a class that never began. */
+  @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource.
+  private static final class Entry
+      implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+    @Override
+    public void close() {
+      Redirection.forgetEntry();
+    }
+  }
+
+  private static void enterForRequest(ExtensionContext context) {
+    try {
+      enter(context);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while Partita was starting", e);
+    }
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
     if (enter(context)) {
@@ -63,6 +101,7 @@ final class WorkerStart
       WorkerScopes.Scope scope =
           SCOPES.enter(context.getRequiredTestClass(), worker, AdviceReport.of(context));
       context.getStore(NAMESPACE).put(context.getUniqueId(), scope);
+      Redirection.forgetEntry();
     }
     return worker != null;
   }

@@ -35,6 +35,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
@@ -287,6 +290,24 @@ class WorkerHookTest {
     void awsIsNotAddressed() {
       URI aws = URI.create("https://dynamodb.eu-west-1.amazonaws.com");
       assertEquals("127.0.0.1", asyncRequest(aws).host());
+    }
+  }
+
+  static final class AddsAnOrder implements BeforeAllCallback {
+    @Override
+    public void beforeAll(ExtensionContext context) {
+      addOrder(client(decoy, "dummy"));
+    }
+  }
+
+  @Nested
+  @Order(3)
+  @ExtendWith(AddsAnOrder.class)
+  @PartitaWorker(init = "src/test/resources/orders")
+  class AfterAnotherExtension {
+    @RepeatedTest(2)
+    void itsSetUpIsRedirectedAndKept() {
+      assertEquals(List.of(2, 2), counts(decoy, "dummy"));
     }
   }
 }

@@ -1,7 +1,9 @@
 package dev.partita.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Disabled;
@@ -9,6 +11,12 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
@@ -47,5 +55,37 @@ class WorkerRunTest {
     ServerClassPath.use();
     AdviceReportTest.Run run = AdviceReportTest.run("false", WritesInItsConstructor.class);
     assertEquals(List.of(1L, 1L), List.of(run.passed(), run.failures()), run.output());
+  }
+
+  static final class Never implements ExecutionCondition {
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+      return ConditionEvaluationResult.disabled("its template is missing");
+    }
+  }
+
+  @PartitaWorker(template = "missing.yaml")
+  @ExtendWith(Never.class)
+  static class DisabledByALaterCondition {
+    @Test
+    void isSkipped() {
+      throw new AssertionError("the class is disabled");
+    }
+  }
+
+  @Test
+  void aDisabledClassNeitherStartsNorRedirects() throws Exception {
+    ServerClassPath.use();
+    AdviceReportTest.Run run = AdviceReportTest.run("false", DisabledByALaterCondition.class);
+    assertEquals(List.of(0L, 0L), List.of(run.passed(), run.failures()), run.output());
+    DynamoDbClient client =
+        LoopbackOnly.build(
+            DynamoDbClient.builder()
+                .endpointOverride(URI.create("http://localhost:1"))
+                .region(Region.EU_WEST_1)
+                .credentialsProvider(AnonymousCredentialsProvider.create()));
+    assertEquals(
+        "the client would call localhost",
+        assertThrows(AssertionError.class, client::listTables).getMessage());
   }
 }

@@ -29,6 +29,7 @@ public final class Redirection {
   private static final AtomicInteger RUNNING_CLASSES = new AtomicInteger();
   private static final AtomicLong WRITES = new AtomicLong();
   private static final AtomicLong STATIC_WRITES = new AtomicLong();
+  private static final ThreadLocal<Runnable> ENTRY = new ThreadLocal<>();
   private static volatile boolean isExpected;
   private static volatile boolean isInTest;
   private static volatile @Nullable URI server;
@@ -64,6 +65,15 @@ public final class Redirection {
   /** Names the server with the worker's account, for the rest of this JVM's life. */
   public static void start(URI endpoint) {
     server = endpoint;
+  }
+
+  /** Until {@link #forgetEntry}, each request of this thread first runs {@code entry}. */
+  public static void enterOnRequest(Runnable entry) {
+    ENTRY.set(entry);
+  }
+
+  public static void forgetEntry() {
+    ENTRY.remove();
   }
 
   /** Until {@link #leaveClass}, clients with an endpoint of their own are redirected too. */
@@ -117,6 +127,10 @@ public final class Redirection {
    * @param target the client's endpoint; null if it is the SDK's default
    */
   Route route(@Nullable URI target) {
+    Runnable entry = ENTRY.get();
+    if (entry != null) {
+      entry.run();
+    }
     URI current = server;
     if (target == null || target.getHost() == null) {
       return Route.WORKER;
