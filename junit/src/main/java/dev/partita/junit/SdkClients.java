@@ -24,10 +24,14 @@ final class SdkClients {
 
   /** Sets everything that the SDK would otherwise look up in profiles or instance metadata. */
   private static <B extends AwsClientBuilder<B, C>, C> C build(B builder, Partita partita) {
+    try {
+      builder.defaultsMode(DefaultsMode.LEGACY);
+    } catch (LinkageError old) {
+      // A version without these modes looks none up.
+    }
     return builder
         .endpointOverride(partita.endpoint())
         .region(Region.US_EAST_1)
-        .defaultsMode(DefaultsMode.LEGACY)
         .credentialsProvider(
             StaticCredentialsProvider.create(
                 AwsBasicCredentials.create(partita.accessKeyId(), "partita")))

@@ -43,32 +43,47 @@ public final class Sdk2Hook implements ExecutionInterceptor {
 
   @Override
   public void beforeExecution(Context.BeforeExecution context, ExecutionAttributes attributes) {
-    if (Redirection.isOff() || !context.request().getClass().getName().startsWith(PACKAGE)) {
+    if (!appliesTo(context.request())) {
       return;
     }
-    Route route = redirection.route(target(attributes));
-    if (route == Route.DIRECT) {
-      return;
+    try {
+      // Since 2.28.
+      ClientEndpointProvider provider =
+          attributes.getAttribute(SdkInternalExecutionAttribute.CLIENT_ENDPOINT_PROVIDER);
+      if (provider != null) {
+        decide(
+            context.request(),
+            provider.isEndpointOverridden() ? provider.clientEndpoint() : null,
+            attributes);
+      }
+    } catch (LinkageError old) {
+      URI target;
+      try {
+        target = attributes.getAttribute(SdkExecutionAttribute.CLIENT_ENDPOINT);
+      } catch (LinkageError older) {
+        // modifyHttpRequest decides.
+        return;
+      }
+      decide(context.request(), target, attributes);
     }
+  }
+
+  private static boolean appliesTo(SdkRequest request) {
+    return !Redirection.isOff() && request.getClass().getName().startsWith(PACKAGE);
+  }
+
+  private void decide(SdkRequest request, @Nullable URI target, ExecutionAttributes attributes) {
+    Route route = redirection.route(target);
     attributes.putAttribute(ROUTE, route);
-    Redirection.count(attributes.getAttribute(SdkExecutionAttribute.OPERATION_NAME));
+    if (route != Route.DIRECT) {
+      Redirection.count(request.getClass().getSimpleName());
+    }
     if (route == Route.WORKER) {
       try {
         Identities.replace(attributes);
       } catch (LinkageError old) {
         // modifyRequest suffices.
       }
-    }
-  }
-
-  private static @Nullable URI target(ExecutionAttributes attributes) {
-    try {
-      // Since 2.28.
-      ClientEndpointProvider provider =
-          attributes.getAttribute(SdkInternalExecutionAttribute.CLIENT_ENDPOINT_PROVIDER);
-      return provider.isEndpointOverridden() ? provider.clientEndpoint() : null;
-    } catch (LinkageError old) {
-      return attributes.getAttribute(SdkExecutionAttribute.CLIENT_ENDPOINT);
     }
   }
 
@@ -96,8 +111,14 @@ public final class Sdk2Hook implements ExecutionInterceptor {
   @Override
   public SdkHttpRequest modifyHttpRequest(
       Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+    if (attributes.getAttribute(ROUTE) == null && appliesTo(context.request())) {
+      // Early versions reveal the endpoint only now, too late to replace the credentials.
+      decide(context.request(), context.httpRequest().getUri(), attributes);
+    }
     Route route = attributes.getAttribute(ROUTE);
-    if (route == null || (route == Route.BY_KEY && Redirection.selectsAccount(key(attributes)))) {
+    if (route == null
+        || route == Route.DIRECT
+        || (route == Route.BY_KEY && Redirection.selectsAccount(key(attributes)))) {
       return context.httpRequest();
     }
     try {
@@ -128,7 +149,8 @@ public final class Sdk2Hook implements ExecutionInterceptor {
   @Override
   public void beforeTransmission(
       Context.BeforeTransmission context, ExecutionAttributes attributes) {
-    if (attributes.getAttribute(ROUTE) != null) {
+    Route route = attributes.getAttribute(ROUTE);
+    if (route != null && route != Route.DIRECT) {
       Redirection.check(context.httpRequest().host(), context.httpRequest().port());
     }
   }
