@@ -144,7 +144,7 @@ final class ClusterLink {
   /** Called once. */
   ClusterActivity shareActivity(TableCatalog catalog, RegionReads reads) {
     return new ClusterActivity(
-        reads::expectsShort,
+        reads::shortRequestsPerSecond,
         () ->
             catalog.membership().members().stream()
                 .map(ClusterNode::id)

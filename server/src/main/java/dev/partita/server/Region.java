@@ -21,7 +21,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -82,9 +82,9 @@ record Region(
       link.serveGroups(groups, reads);
     }
     groups.startChanges(basics, link, background);
-    BooleanSupplier isBusy =
-        link == null ? reads::expectsShort : link.shareActivity(groups.catalog(), reads)::isBusy;
-    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation, isBusy);
+    IntSupplier traffic =
+        link == null ? reads::shortRequestsPerSecond : link.shareActivity(groups.catalog(), reads);
+    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation, traffic);
     SideFlows flows =
         SideFlows.start(basics, groups, controlPlane, reads, link == null ? null : link.network());
     parts.open(flows.recovery());
@@ -112,10 +112,10 @@ record Region(
       NodeBasics basics,
       DataGroups groups,
       IndexPropagation indexPropagation,
-      BooleanSupplier isBusy) {
+      IntSupplier traffic) {
     NodeConfiguration configuration = basics.configuration();
     TestControls controls = basics.controls();
-    BackfillPace pace = new BackfillPace(isBusy, Runtime.getRuntime().availableProcessors());
+    BackfillPace pace = new BackfillPace(traffic, Runtime.getRuntime().availableProcessors());
     Duration least = configuration.transitionDelay();
     ControlPlane controlPlane =
         parts.open(

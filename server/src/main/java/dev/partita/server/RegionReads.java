@@ -54,8 +54,8 @@ final class RegionReads implements ReadPool, AutoCloseable {
     reads.shortRequested();
   }
 
-  boolean expectsShort() {
-    return reads.expectsShort();
+  int shortRequestsPerSecond() {
+    return reads.shortRequestsPerSecond();
   }
 
   long refusals() {

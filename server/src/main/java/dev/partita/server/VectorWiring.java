@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.server.setting.Settings;
 import dev.partita.storage.DiskSpace;
 import dev.partita.vector.VectorService;
@@ -24,6 +25,10 @@ final class VectorWiring {
                     configuration.get(Settings.VECTOR_CANDIDATES).intValue(),
                     configuration.get(Settings.VECTOR_RECALL)))
             : null;
+    // Graphs use only this node's processors, so other nodes' requests do not count.
+    BackfillPace pace =
+        new BackfillPace(
+            region.reads()::shortRequestsPerSecond, Runtime.getRuntime().availableProcessors());
     return new VectorService(
         new VectorService.Host(
             region.catalog(),
@@ -32,7 +37,7 @@ final class VectorWiring {
             region.engine().reads(),
             basics.capacities(),
             basics.clock(),
-            region.reads()::expectsShort),
+            pace::isBusy),
         graphs);
   }
 

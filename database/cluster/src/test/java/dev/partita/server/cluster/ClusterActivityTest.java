@@ -1,12 +1,11 @@
 package dev.partita.server.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.base.Transport;
+import dev.partita.engine.fairness.BackfillPace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +14,15 @@ import org.junit.jupiter.api.Test;
 
 /** A node's polls are looped back to it, as if its two peers had received them. */
 class ClusterActivityTest implements Transport, Clock {
+  private static final int BUSY = BackfillPace.BUSY_REQUESTS_PER_SECOND;
+
   private final List<Receiver> receivers = new ArrayList<>();
   private final Queue<Sent> pending = new ArrayDeque<>();
-  private boolean isLocallyBusy;
+  private int localRate;
   private long millis;
   private final ClusterActivity activity =
       new ClusterActivity(
-          () -> isLocallyBusy, () -> List.of(new NodeId("a"), new NodeId("b")), this, this);
+          () -> localRate, () -> List.of(new NodeId("a"), new NodeId("b")), this, this);
 
   private record Sent(NodeId to, Request request, ReplyCallback callback) {}
 
@@ -45,21 +46,21 @@ class ClusterActivityTest implements Transport, Clock {
     return millis * 1_000_000;
   }
 
-  private void respond(boolean isBusy) {
+  private void respond(int rate) {
     Sent sent = pending.remove();
-    isLocallyBusy = isBusy;
+    localRate = rate;
     receivers
         .getFirst()
         .received(sent.to, sent.request, body -> sent.callback.replied(new Reply.Answer(body)));
-    isLocallyBusy = false;
+    localRate = 0;
   }
 
   private void becomeIdle() {
-    assertTrue(activity.isBusy());
-    respond(false);
-    assertTrue(activity.isBusy());
-    respond(false);
-    assertFalse(activity.isBusy());
+    assertEquals(BUSY, activity.getAsInt());
+    respond(0);
+    assertEquals(BUSY, activity.getAsInt());
+    respond(0);
+    assertEquals(0, activity.getAsInt());
     assertEquals(0, pending.size());
   }
 
@@ -67,8 +68,8 @@ class ClusterActivityTest implements Transport, Clock {
   void localRequestsCountAtOnceAndNeedNoPoll() {
     becomeIdle();
     millis += 250;
-    isLocallyBusy = true;
-    assertTrue(activity.isBusy());
+    localRate = BUSY;
+    assertEquals(BUSY, activity.getAsInt());
     assertEquals(0, pending.size());
   }
 
@@ -76,29 +77,46 @@ class ClusterActivityTest implements Transport, Clock {
   void oneBusyPeerCountsUntilTheNextPoll() {
     becomeIdle();
     millis += 250;
-    assertFalse(activity.isBusy());
-    respond(true);
-    respond(false);
-    assertTrue(activity.isBusy());
+    assertEquals(0, activity.getAsInt());
+    respond(100_000);
+    respond(0);
+    assertEquals(BUSY, activity.getAsInt());
     millis += 250;
     becomeIdle();
   }
 
   @Test
+  void theRatesOfAllNodesAddUp() {
+    assertEquals(BUSY, activity.getAsInt());
+    respond(20);
+    respond(300);
+    localRate = 5;
+    assertEquals(325, activity.getAsInt());
+  }
+
+  @Test
+  void requestsWithoutARateCountAsBusy() {
+    assertEquals(BUSY, activity.getAsInt());
+    respond(0);
+    pending.remove().callback.replied(new Reply.Answer(new byte[] {1}));
+    assertEquals(BUSY, activity.getAsInt());
+  }
+
+  @Test
   void anOlderBuildCountsAsBusy() {
-    assertTrue(activity.isBusy());
-    respond(false);
+    assertEquals(BUSY, activity.getAsInt());
+    respond(0);
     pending.remove().callback.replied(new Reply.NotReached(Reason.NO_RECEIVER));
-    assertTrue(activity.isBusy());
+    assertEquals(BUSY, activity.getAsInt());
   }
 
   @Test
   void aResultExpiresWhileTheNextPollIsPending() {
     becomeIdle();
     millis += 1_000;
-    assertFalse(activity.isBusy());
+    assertEquals(0, activity.getAsInt());
     millis++;
-    assertTrue(activity.isBusy());
+    assertEquals(BUSY, activity.getAsInt());
     assertEquals(2, pending.size());
   }
 }

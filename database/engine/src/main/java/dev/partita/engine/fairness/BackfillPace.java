@@ -1,18 +1,24 @@
 package dev.partita.engine.fairness;
 
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
- * Slows the backfill of large items while clients send short requests. At full speed, each of its
- * commands would occupy the writer for milliseconds, and its rows would fill the write buffers
- * faster than they are flushed, which stops all writes of the group.
+ * Slows backfills of large items and loads as far as clients' short requests need it. At full
+ * speed, each of their commands occupies the writer for milliseconds. That delays few requests
+ * under light traffic, so the brake grows with the square of their rate.
  *
- * @param expectsShortRequests whether such requests are about
- * @param processors of a node; each adds a megabyte a second
+ * @param shortRequestsPerSecond of all nodes together
+ * @param processors of a node; under the full brake, each adds a megabyte a second
  */
-public record BackfillPace(BooleanSupplier expectsShortRequests, int processors) {
-  /** Never slows a backfill. */
-  public static final BackfillPace UNLIMITED = new BackfillPace(() -> false, 1);
+public record BackfillPace(IntSupplier shortRequestsPerSecond, int processors) {
+  /** Never slows a job. */
+  public static final BackfillPace UNLIMITED = new BackfillPace(() -> 0, 1);
+
+  /** From this rate of short requests on, the brake is fully applied. */
+  public static final int BUSY_REQUESTS_PER_SECOND = 500;
+
+  /** Work that cannot be slowed gradually gives way from this rate on. */
+  private static final int LIGHT_REQUESTS_PER_SECOND = 100;
 
   private static final long CHUNK_BYTES = 1 << 20;
   private static final long PACED_CHUNK_BYTES = 32 << 10;
@@ -22,16 +28,32 @@ public record BackfillPace(BooleanSupplier expectsShortRequests, int processors)
 
   private static final long BYTES_PER_MILLISECOND = 1 << 10;
 
-  /** The size at which the next chunk ends. */
-  public long chunkBytes() {
-    return expectsShortRequests.getAsBoolean() ? PACED_CHUNK_BYTES : CHUNK_BYTES;
+  /** Whether there is more than light traffic. */
+  public boolean isBusy() {
+    return shortRequestsPerSecond.getAsInt() >= LIGHT_REQUESTS_PER_SECOND;
   }
 
-  /** How long to wait after sending a chunk. */
+  /** From 0 without requests to 1. */
+  private double brake() {
+    double share =
+        Math.min(1, shortRequestsPerSecond.getAsInt() / (double) BUSY_REQUESTS_PER_SECOND);
+    return share * share;
+  }
+
+  /** An amount in flight: {@code free} without requests, and {@code paced} under the full brake. */
+  public long between(long free, long paced) {
+    double brake = brake();
+    return Math.round(1 / ((1 - brake) / free + brake / paced));
+  }
+
+  /** The size at which a backfill's next chunk ends. */
+  public long chunkBytes() {
+    return between(CHUNK_BYTES, PACED_CHUNK_BYTES);
+  }
+
+  /** How long a backfill waits after sending a chunk. */
   public long pauseMillis(int items, long itemBytes) {
     long charged = itemBytes - items * FREE_BYTES_PER_ITEM;
-    return charged > 0 && expectsShortRequests.getAsBoolean()
-        ? charged / (BYTES_PER_MILLISECOND * processors)
-        : 0;
+    return charged > 0 ? (long) (brake() * charged / (BYTES_PER_MILLISECOND * processors)) : 0;
   }
 }

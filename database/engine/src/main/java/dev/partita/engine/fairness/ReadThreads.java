@@ -41,6 +41,7 @@ public final class ReadThreads<K> {
   private final ReentrantLock lock = new ReentrantLock();
   private final TurnQueue<K, Runnable> scans = new TurnQueue<>();
   private final TurnQueue<K, Runnable> others = new TurnQueue<>();
+  private final RequestRate shortRequests;
   private final Admission admission = new Admission(READS_MIN);
   private final Map<Integer, Integer> waitingByTable = new HashMap<>();
   private int waiting;
@@ -78,11 +79,13 @@ public final class ReadThreads<K> {
     this.tableOf = tableOf;
     this.isScan = isScan;
     this.isShort = isShort;
+    this.shortRequests = new RequestRate(clock);
     this.shortExpectedUntilNanos = clock.monotonicNanos();
   }
 
   /** Notes a short request, which need not use this pool. Cheap enough for every request. */
   public void shortRequested() {
+    shortRequests.add();
     if (!hasSeenShort) {
       hasSeenShort = true;
     }
@@ -206,8 +209,12 @@ public final class ReadThreads<K> {
     }
   }
 
-  /** Whether there were short requests lately, for which background work should leave room. */
-  public boolean expectsShort() {
+  /** The recent rate of short requests, for which background work should leave room. */
+  public int shortRequestsPerSecond() {
+    return shortRequests.perSecond();
+  }
+
+  private boolean expectsShort() {
     lock.lock();
     try {
       return expectsShort(clock.monotonicNanos());

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /**
  * Writes many items to a table, pipelined and unmetered. Writes are retried through splits and
@@ -64,8 +63,9 @@ public final class ItemLoader<T> {
   private final Listener<T> listener;
   private final Deque<Write<T>> waiting = new ArrayDeque<>();
   private final Deque<List<Sent<T>>> inFlight = new ArrayDeque<>();
-  private BooleanSupplier expectsShortRequests = () -> false;
-  private int chunkBytes = CHUNK_BYTES_MAX;
+  private BackfillPace pace = BackfillPace.UNLIMITED;
+  private long chunkBytes = CHUNK_BYTES_MAX;
+  private boolean yields;
   private long waitingBytes;
   private int failedAttempts;
 
@@ -84,10 +84,10 @@ public final class ItemLoader<T> {
     this.listener = listener;
   }
 
-  /** Keeps fewer writes in flight while clients send short requests. Returns this loader. */
+  /** Keeps fewer writes in flight the more short requests clients send. Returns this loader. */
   @Internal
   public ItemLoader<T> pacedBy(BackfillPace pace) {
-    expectsShortRequests = pace.expectsShortRequests();
+    this.pace = pace;
     return this;
   }
 
@@ -99,7 +99,7 @@ public final class ItemLoader<T> {
   public void add(byte[] key, ItemWrite write, int bytes, T tag) throws IOException {
     long commands = waitingBytes / COMMAND_BYTES_MAX;
     queue(new Write<>(key, write, bytes + key.length + ITEM_OVERHEAD_BYTES, tag));
-    if (chunkBytes == PACED_CHUNK_BYTES && waitingBytes / COMMAND_BYTES_MAX > commands) {
+    if (yields && waitingBytes / COMMAND_BYTES_MAX > commands) {
       // Otherwise a thread with a request may wait until the kernel's next tick.
       Thread.yield();
     }
@@ -125,7 +125,7 @@ public final class ItemLoader<T> {
   }
 
   private void send() throws IOException {
-    int chunksMax = chunkBytes == PACED_CHUNK_BYTES ? PACED_IN_FLIGHT_MAX : IN_FLIGHT_MAX;
+    long chunksMax = pace.between(IN_FLIGHT_MAX, PACED_IN_FLIGHT_MAX);
     // Outcomes with images can be large.
     while (inFlight.size() >= (images.equals(Images.NONE) ? chunksMax : 1)) {
       receive();
@@ -149,7 +149,8 @@ public final class ItemLoader<T> {
     List<Sent<T>> chunk = new ArrayList<>();
     byGroup.forEach((group, writes) -> chunk.addAll(submitChunk(table, group, writes)));
     inFlight.add(chunk);
-    chunkBytes = expectsShortRequests.getAsBoolean() ? PACED_CHUNK_BYTES : CHUNK_BYTES_MAX;
+    chunkBytes = pace.between(CHUNK_BYTES_MAX, PACED_CHUNK_BYTES);
+    yields = pace.isBusy();
   }
 
   private List<Sent<T>> submitChunk(

@@ -282,13 +282,13 @@ class GlobalIndexLifeTest {
     for (int i = 0; i < 1_000; i++) {
       node.put(TABLE, i + "k".repeat(2_000), "v".repeat(2_000), i);
     }
-    node.hasClients = true;
+    node.traffic = () -> 1_000;
     node.addIndex(TABLE, "paced", "x");
     node.awaitStep(() -> !node.controlPlane.backfillProgress().isEmpty());
     node.runSideFlows(400);
     long done = node.controlPlane.backfillProgress().getFirst().itemsDone();
     assertTrue(done > 300 && done < 700, done + " items");
-    node.hasClients = false;
+    node.traffic = () -> 0;
     node.runSideFlows(100);
     assertEquals(1_000, node.rows(index("paced"), "x").size());
   }

@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LoadWindowTest {
   @ParameterizedTest
-  @CsvSource({"1, false, 512", "1, true, 96", "3, true, 96"})
-  void fewChunksAreInFlight(int groups, boolean hasClients, int chunkKibibytes) throws Exception {
+  @CsvSource({"1, 0, 512, 4", "1, 20, 512, 4", "1, 250, 245, 3", "1, 500, 96, 2", "3, 9000, 96, 2"})
+  void fewChunksAreInFlight(int groups, int requestsPerSecond, int chunkKibibytes, int chunks)
+      throws Exception {
     try (TestNode node = new TestNode(groups)) {
       node.catalog.useFormat(Formats.CURRENT.newest());
       node.create("Loaded");
@@ -32,7 +33,7 @@ class LoadWindowTest {
                   table,
                   Images.NONE,
                   (number, _) -> unanswered.remove(number))
-              .pacedBy(new BackfillPace(() -> hasClients, 1));
+              .pacedBy(new BackfillPace(() -> requestsPerSecond, 1));
       for (int number = 0; number < 1_000; number++) {
         byte[] key =
             ItemKeyFormat.encode(
@@ -40,7 +41,7 @@ class LoadWindowTest {
         unanswered.add(number);
         loader.add(key, TestWrites.COUNT, 8_000, number);
       }
-      assertEquals(hasClients ? 2 : 4, unanswered.size() * 8 / chunkKibibytes);
+      assertEquals(chunks, unanswered.size() * 8 / chunkKibibytes);
       loader.flush();
       assertEquals(Set.of(), unanswered);
       assertEquals(1_000, node.size(ColumnFamily.ITEMS));

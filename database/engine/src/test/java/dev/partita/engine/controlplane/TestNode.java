@@ -59,6 +59,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,8 +105,8 @@ final class TestNode implements AutoCloseable {
   /** Null as on a single server, or see {@link IndexWait}; taken at the next start. */
   @Nullable Long indexWaitMillis;
 
-  /** Whether backfills must leave room for short requests. */
-  boolean hasClients;
+  /** The short requests per second for which backfills must leave room. */
+  IntSupplier traffic = () -> 0;
 
   TestNode(int groupCount) {
     this(groupCount, Duration.ZERO);
@@ -150,7 +151,9 @@ final class TestNode implements AutoCloseable {
             RandomSource.SYSTEM,
             TestNode::fatal,
             new ControlPlaneSettings(
-                _ -> transitionDelay, Duration.ZERO, new BackfillPace(() -> hasClients, 4)));
+                _ -> transitionDelay,
+                Duration.ZERO,
+                new BackfillPace(() -> traffic.getAsInt(), 4)));
     propagation.start(catalog, groups);
     opened.start(maySufferLoss);
     return opened;
