@@ -118,7 +118,6 @@ final class ConfigurationReader {
     if (init.paths().isEmpty() && !(init.parameters().isEmpty() && init.tableNames().isEmpty())) {
       errors.add("--parameter and --table-name need --init");
     }
-    OptionalInt groups = get(Settings.REPLICATION_GROUPS);
     Long memoryBytes = given(Settings.MEMORY);
     if (memoryBytes != null) {
       builder.memoryBytes(memoryBytes);
@@ -139,9 +138,7 @@ final class ConfigurationReader {
         .access(access())
         .tls(TlsOptions.tls(file(Settings.TLS_CERT), file(Settings.TLS_KEY), errors))
         .audit(audit());
-    if (groups.isPresent()) {
-      builder.replicationGroups(groups.getAsInt());
-    } else if (cluster != null) {
+    if (cluster != null && !isGroupCountSet()) {
       // One group fills its log entries best. The balancer adds more when they are needed.
       builder.replicationGroups(1);
     }
@@ -224,6 +221,16 @@ final class ConfigurationReader {
   private boolean isSet(Setting<Boolean> flag) {
     try {
       return flag.parser().parse(value(flag).text());
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  /** An invalid value is reported when the setting is copied. */
+  private boolean isGroupCountSet() {
+    Setting<OptionalInt> groups = Settings.REPLICATION_GROUPS;
+    try {
+      return groups.parser().parse(value(groups).text()).isPresent();
     } catch (IllegalArgumentException _) {
       return false;
     }

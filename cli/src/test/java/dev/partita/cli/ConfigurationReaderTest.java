@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -250,6 +251,7 @@ class ConfigurationReaderTest {
   @Test
   void aNumberOfReplicationGroupsIsTakenAndAutoLeavesItToTheServer() throws Exception {
     Map<Setting<?>, String> four = Map.of(Settings.REPLICATION_GROUPS, "4");
+    assertEquals(OptionalInt.of(4), read(four, Map.of()).get(Settings.REPLICATION_GROUPS));
     assertEquals(4, read(four, Map.of()).replicationGroups());
     assertEquals(9, read(Map.of(Settings.REPLICATION_GROUPS, "9"), Map.of()).replicationGroups());
     ConfigurationException tooMany =

@@ -21,6 +21,7 @@ import dev.partita.storage.Durability;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** The values of a {@link NodeConfiguration.Builder}, with their defaults and setters. */
@@ -94,6 +95,7 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
 
   public NodeConfiguration.Builder replicationGroups(int value) {
     replicationGroups = value;
+    settings = settings.with(Settings.REPLICATION_GROUPS, OptionalInt.empty());
     return self();
   }
 
@@ -217,7 +219,7 @@ abstract sealed class ConfigurationDraft permits NodeConfiguration.Builder {
     return new NodeConfiguration(
         dataDirectory,
         account.equals(Arn.DEFAULT_ACCOUNT) ? accountId : account,
-        replicationGroups,
+        settings.get(Settings.REPLICATION_GROUPS).orElse(replicationGroups),
         transitionDelay,
         expiryPollInterval,
         shardLifetime,

@@ -144,7 +144,6 @@ public final class Settings {
 
   public static final Setting<OptionalInt> REPLICATION_GROUPS =
       define("replication-groups", Parser.GROUPS, "auto")
-          .combined()
           .option("N", "Data groups of a new directory. Default: {default}, by processors.")
           .reference(
               "data groups of a new directory or cluster, as many as [memory"
