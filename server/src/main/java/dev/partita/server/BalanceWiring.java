@@ -7,6 +7,8 @@ import dev.partita.engine.balance.LoadExchange;
 import dev.partita.engine.balance.LoadMeter;
 import dev.partita.engine.testcontrol.TestControls;
 import dev.partita.server.cluster.ClusterConfiguration;
+import dev.partita.server.setting.Settings;
+import dev.partita.storage.DiskSpace;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +49,19 @@ final class BalanceWiring {
             ClusterChanges.of(groups.changes(), region.flows().moves(), region.flows().splitter()),
             basics.scheduler(),
             basics.clock(),
-            basics.configuration().balance());
+            basics.configuration().balance(),
+            basics.configuration().get(Settings.REPLICATION_GROUPS).isPresent());
+    region
+        .controlPlane()
+        .placeLoadsWith(
+            balancer.newLoadPlacement(
+                () -> groups.changes().add(null), () -> roomBytes(groups.diskSpace())));
     balancer.start();
     return balancer;
+  }
+
+  private static OptionalLong roomBytes(DiskSpace disk) {
+    return disk.freeBytes().stream().map(free -> free - disk.watermarkBytes()).findFirst();
   }
 
   /**

@@ -125,9 +125,9 @@ public final class Node implements AutoCloseable {
     NodeShared shared = share(served, home, links, gatekeeper, tls, audit);
     SequencedMap<String, RequestHandler> routes = new LinkedHashMap<>();
     for (Region region : regions) {
+      Balancer balancer = BalanceWiring.start(region); // Restores need it.
       services.add(new RegionServices(parts, region, shared));
       routes.put(region.name(), services.getLast().routes());
-      Balancer balancer = BalanceWiring.start(region);
       ClusterLink cluster = region.link();
       if (cluster != null) {
         cluster.serve(

@@ -37,6 +37,8 @@ final class BalanceLoop {
   /**
    * What all leaderships of a node share.
    *
+   * @param isGroupCountSet whether the operator has chosen the number of groups, so that only
+   *     measured load and size may add any
    * @param started counts the steps that were started; thread-safe
    */
   record Parts(
@@ -46,6 +48,7 @@ final class BalanceLoop {
       ClusterChanges changes,
       Clock clock,
       BalanceSettings settings,
+      boolean isGroupCountSet,
       Map<Step.Kind, Long> started) {}
 
   private final NodeId here;

@@ -5,6 +5,7 @@ import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
+import dev.partita.engine.controlplane.LoadPlacement;
 import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.metadata.CopyRate;
@@ -15,9 +16,11 @@ import dev.partita.engine.task.TaskRunner;
 import dev.partita.engine.task.TaskSettings;
 import dev.partita.replication.AppendCallback;
 import dev.partita.replication.AppendOutcome;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +52,31 @@ public final class Balancer {
       Scheduler scheduler,
       Clock clock,
       BalanceSettings settings) {
+    this(here, catalog, exchange, changes, scheduler, clock, settings, false);
+  }
+
+  /** The same; if the operator has set the number of groups, none is added ahead of need. */
+  @Internal
+  public Balancer(
+      NodeId here,
+      TableCatalog catalog,
+      LoadExchange exchange,
+      ClusterChanges changes,
+      Scheduler scheduler,
+      Clock clock,
+      BalanceSettings settings,
+      boolean isGroupCountSet) {
     this(
         scheduler,
         new BalanceLoop.Parts(
-            here, catalog, exchange, changes, clock, settings, new ConcurrentHashMap<>()));
+            here,
+            catalog,
+            exchange,
+            changes,
+            clock,
+            settings,
+            isGroupCountSet,
+            new ConcurrentHashMap<>()));
   }
 
   Balancer(Scheduler scheduler, BalanceLoop.Parts parts) {
@@ -116,6 +140,18 @@ public final class Balancer {
     long periodMillis = parts.settings().periodMillis();
     return Survey.take(catalog.membership(), catalog.groupCount(), parts.source(), periodMillis)
         .thenApply(Survey::disks);
+  }
+
+  /**
+   * Creates the placement of this node's restores and imports.
+   *
+   * @param addGroup founds a group on the nodes with the fewest replicas
+   * @param localRoom the bytes that the disk of a single server can still take
+   */
+  @Internal
+  public LoadPlacement newLoadPlacement(
+      Supplier<CompletableFuture<?>> addGroup, Supplier<OptionalLong> localRoom) {
+    return new LoadPlacer(parts, addGroup, localRoom);
   }
 
   /** A node of {@code target} that had no space for a partition in the last round, or null. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the active nodes that report, ordered by id
  * @param groups the data groups that are not retired, ordered by id
  * @param excluded the degraded groups, by id. They count for their nodes, but take part in no step
+ * @param isLoading whether a restore or import is filling a table
  */
 record ClusterLoad(
     Membership membership,
@@ -23,7 +24,8 @@ record ClusterLoad(
     List<Node> nodes,
     List<GroupLoad> groups,
     Map<Integer, Exclusion> excluded,
-    DiskUse disks) {
+    DiskUse disks,
+    boolean isLoading) {
 
   /** A degraded group. Without a {@code leader}, its size and load are unknown. */
   record Exclusion(@Nullable NodeId leader) {}

@@ -33,6 +33,7 @@ final class ClusterView {
   private final Map<Integer, Sum> sums = new HashMap<>();
   private final Set<Integer> busy = new HashSet<>();
   private final Map<NodeId, Long> coming = new HashMap<>();
+  private boolean isLoading;
 
   /** What the replicas of a group have reported together. */
   private static final class Sum {
@@ -51,6 +52,7 @@ final class ClusterView {
     Set<Integer> draining = new HashSet<>(survey.groups);
     draining.removeIf(group -> survey.membership.state(group) != State.DRAINING);
     for (TableDescriptor table : catalog.allTables().values()) {
+      isLoading |= table.derived().load() != null;
       for (PartitionMap map : table.maps()) {
         PartitionSplit split = map.split();
         if (split != null) {
@@ -168,7 +170,7 @@ final class ClusterView {
               backoffs.holds(Subject.TARGET, group)));
     }
     return new ClusterLoad(
-        survey.membership, catalog.groupCount(), nodes, groups, excluded, disks());
+        survey.membership, catalog.groupCount(), nodes, groups, excluded, disks(), isLoading);
   }
 
   /** What running moves have yet to copy counts as used. */

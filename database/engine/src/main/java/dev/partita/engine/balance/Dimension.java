@@ -27,14 +27,16 @@ enum Dimension {
 
   /** A verb and an amount, such as "holds 1.5 GiB". */
   String describe(double amount) {
-    if (this == LOAD) {
-      return "serves " + Math.round(amount) + " units/s";
-    }
-    double scaled = amount / 1024;
+    return this == LOAD ? "serves " + Math.round(amount) + " units/s" : "holds " + size(amount);
+  }
+
+  /** Such as "1.5 GiB". */
+  static String size(double bytes) {
+    double scaled = bytes / 1024;
     int unit = 0;
     for (; scaled >= 1024 && unit < UNITS.length() - 1; unit++) {
       scaled /= 1024;
     }
-    return String.format(Locale.ROOT, "holds %.1f %ciB", scaled, UNITS.charAt(unit));
+    return String.format(Locale.ROOT, "%.1f %ciB", scaled, UNITS.charAt(unit));
   }
 }

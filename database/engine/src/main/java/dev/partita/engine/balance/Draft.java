@@ -48,6 +48,7 @@ final class Draft {
 
   final BalanceSettings settings;
   final int initialGroups;
+  final boolean isLoading;
   final List<Host> hosts = new ArrayList<>();
   final List<Bin> bins = new ArrayList<>();
   final List<Step> steps = new ArrayList<>();
@@ -79,6 +80,7 @@ final class Draft {
     this.membership = cluster.membership();
     this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
+    this.isLoading = cluster.isLoading();
     for (ClusterLoad.Node node : cluster.nodes()) {
       Host host = new Host(node, Objects.requireNonNull(membership.find(node.id())).zone());
       hosts.add(host);

@@ -39,8 +39,9 @@ final class GroupSizes {
     for (Dimension dimension : Dimension.values()) {
       overfull(dimension).forEach(bin -> found.put(imbalance(dimension, bin), Severity.SEVERE));
     }
-    // What is needed depends on the processors and the data of the missing part too.
-    if (draft.isComplete() && draft.keptGroups() > groupsNeeded()) {
+    // What is needed depends on the processors and the data of the missing part too, and on the
+    // items that a load has yet to write.
+    if (draft.isComplete() && !draft.isLoading && draft.keptGroups() > groupsNeeded()) {
       found.put(Imbalance.SURPLUS, Severity.SEVERE);
     }
   }

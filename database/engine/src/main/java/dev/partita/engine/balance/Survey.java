@@ -135,6 +135,15 @@ final class Survey {
     return new DiskUse(disks, sizes, Set.copyOf(missing()));
   }
 
+  /** The bytes of items and streams in each group that has a leader. */
+  Map<Integer, Long> itemBytes() {
+    Map<Integer, Long> bytes = new HashMap<>();
+    for (NodeReport report : reports.values()) {
+      report.replicas().forEach(one -> bytes.merge(one.group(), one.bytes(), Math::max));
+    }
+    return bytes;
+  }
+
   /** A node of {@code target} that has no space for a partition; null if none is known. */
   @Nullable NodeId withoutSpace(long partition, int target) {
     long bytes =

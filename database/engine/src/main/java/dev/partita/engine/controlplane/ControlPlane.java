@@ -1,5 +1,6 @@
 package dev.partita.engine.controlplane;
 
+import dev.partita.base.Internal;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.controlplane.TableTurns.Turn;
@@ -54,6 +55,8 @@ public final class ControlPlane implements AutoCloseable {
 
   /** Names of tables that are being stored for the first time. */
   private final Set<String> newTables = new HashSet<>();
+
+  private volatile LoadPlacement loadPlacement = LoadPlacement.DEFAULT;
 
   /** Decides how a request changes a table, while nothing else changes that table. */
   @FunctionalInterface
@@ -113,6 +116,18 @@ public final class ControlPlane implements AutoCloseable {
   /** Its delays and intervals. */
   public ControlPlaneSettings settings() {
     return settings;
+  }
+
+  /** Sets what places the tables of restores and imports, before any is requested. */
+  @Internal
+  public void placeLoadsWith(LoadPlacement placement) {
+    loadPlacement = placement;
+  }
+
+  /** What places the tables of restores and imports. */
+  @Internal
+  public LoadPlacement loadPlacement() {
+    return loadPlacement;
   }
 
   /** Where moves of partitions store their plans. */

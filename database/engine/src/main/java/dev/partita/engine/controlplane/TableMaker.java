@@ -1,5 +1,6 @@
 package dev.partita.engine.controlplane;
 
+import dev.partita.base.Internal;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.PartitionId;
@@ -26,6 +27,7 @@ import dev.partita.model.api.TableStatus;
 import dev.partita.storage.format.HashSpace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -40,6 +42,9 @@ public final class TableMaker {
   private final Groups groups;
   private final RandomSource random;
 
+  /** The groups that take partitions in turn, and of what their number is a multiple. */
+  private record Spread(List<ReplicationGroupId> turns, int round) {}
+
   TableMaker(CatalogWriter catalog, Groups groups, RandomSource random) {
     this.catalog = catalog;
     this.groups = groups;
@@ -48,14 +53,27 @@ public final class TableMaker {
 
   /** A new table; it and its indexes are CREATING. */
   public TableDescriptor table(TableDraft draft) {
+    return table(draft, List.of());
+  }
+
+  /**
+   * The same, spread exactly: the table and each index get partitions in whole rounds of {@code
+   * turns}, in which a group may occur repeatedly. Groups that are no longer ready are left out. If
+   * none is left, the ready groups take the partitions as far as they go.
+   */
+  @Internal
+  public TableDescriptor table(TableDraft draft, List<ReplicationGroupId> turns) {
+    List<ReplicationGroupId> ready = readyGroups();
+    List<ReplicationGroupId> kept = turns.stream().filter(Set.copyOf(ready)::contains).toList();
+    Spread spread = kept.isEmpty() ? new Spread(ready, 1) : new Spread(kept, kept.size());
     int tableId = catalog.takeTableId();
-    PartitionMap map = map(tableId, draft.partitionCount(), readyGroups(), tableId);
+    PartitionMap map = map(tableId, draft.partitionCount(), spread, tableId);
     List<Index> indexes = new ArrayList<>(draft.indexes().size());
     for (IndexDraft index : draft.indexes()) {
       indexes.add(
           switch (index) {
             case LocalIndex local -> local;
-            case PropagatedIndexDraft own -> index(own, map);
+            case PropagatedIndexDraft own -> index(own, map, spread);
           });
     }
     List<StreamDescriptor> streams =
@@ -77,14 +95,14 @@ public final class TableMaker {
 
   /** A new index of {@code table}, which is CREATING. */
   public PropagatedIndex index(TableDescriptor table, PropagatedIndexDraft draft) {
-    return index(draft, table.partitionMap());
+    return index(draft, table.partitionMap(), new Spread(readyGroups(), 1));
   }
 
   /**
    * Its partitions start at another group than the table's, so that an item and its row are seldom
    * written by the same writer.
    */
-  private PropagatedIndex index(PropagatedIndexDraft draft, PartitionMap tableMap) {
+  private PropagatedIndex index(PropagatedIndexDraft draft, PartitionMap tableMap, Spread spread) {
     if (draft instanceof VectorIndexDraft && catalog.format() < VectorIndex.FORMAT) {
       throw ApiException.validation(
           "Vector indexes need data format "
@@ -92,14 +110,14 @@ public final class TableMaker {
               + ". Upgrade all nodes, then run 'partita cluster finalize'");
     }
     int number = catalog.takeTableId();
-    List<ReplicationGroupId> ready = readyGroups();
+    List<ReplicationGroupId> ready = spread.turns;
     int firstGroup = number % ready.size();
     if (ready.get(firstGroup).equals(tableMap.partitions().getFirst().group())) {
       firstGroup++;
     }
     return draft.index(
         new IndexDefinition(draft.name(), number, draft.key(), draft.projection()),
-        map(number, draft.partitionCount(), ready, firstGroup));
+        map(number, draft.partitionCount(), spread, firstGroup));
   }
 
   /** A catalog that has stored no number of groups uses those of the node. */
@@ -110,7 +128,9 @@ public final class TableMaker {
         : ready;
   }
 
-  private PartitionMap map(int tableId, int count, List<ReplicationGroupId> ready, int firstGroup) {
+  private PartitionMap map(int tableId, int countMin, Spread spread, int firstGroup) {
+    List<ReplicationGroupId> ready = spread.turns;
+    int count = Math.ceilDiv(countMin, spread.round) * spread.round;
     long first = catalog.takePartitionIds(count);
     List<PartitionPlacement> placements = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {

@@ -1,8 +1,11 @@
 package dev.partita.engine.feed;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.controlplane.LoadPlacement;
+import dev.partita.engine.controlplane.LoadSize;
 import dev.partita.engine.controlplane.TableDraft;
 import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.group.Groups;
@@ -22,6 +25,7 @@ import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.ProjectionType;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.function.BiFunction;
@@ -73,13 +77,28 @@ public final class TableLoads {
       long expectedBytes,
       UnaryOperator<TableDescriptor> settings)
       throws IOException {
+    return create(request, load, new LoadSize(expectedBytes, 0), settings);
+  }
+
+  /**
+   * The same with a better known size. A large table first gets the groups that it needs.
+   *
+   * @throws ApiException also if it cannot fit on the disks
+   */
+  @Internal
+  public TableDescriptor create(
+      CreateTableRequest request,
+      TableLoad load,
+      LoadSize size,
+      UnaryOperator<TableDescriptor> settings)
+      throws IOException {
     TableFeed.checkFormat(catalog);
     TableDraft asked =
         CreateTable.draft(request, rules, clock.wallMillis()).sizedFor(quotas.partitionLimits());
     int partitions =
         Math.max(
             asked.partitionCount(),
-            Math.clamp(Math.ceilDiv(expectedBytes, PARTITION_BYTES), 1, PARTITIONS_MAX));
+            Math.clamp(Math.ceilDiv(size.itemBytes(), PARTITION_BYTES), 1, PARTITIONS_MAX));
     TableDraft draft =
         new TableDraft(
             asked.name(),
@@ -90,18 +109,36 @@ public final class TableLoads {
             asked.indexes(),
             asked.stream(),
             asked.created());
-    return Blocking.change(
-        controlPlane,
-        draft.name(),
-        maker -> {
-          if (catalog.find(draft.name()) != null) {
-            throw new ApiException(
-                new ApiError(ErrorType.RESOURCE_IN_USE, "Table already exists: " + draft.name()));
-          }
-          TableDescriptor table = settings.apply(maker.table(draft));
-          quotas.check(null, table);
-          return table.withDerived(table.derived().withLoad(load));
-        });
+    checkAbsent(draft.name());
+    LoadPlacement.Creation creation =
+        turns ->
+            Blocking.change(
+                controlPlane,
+                draft.name(),
+                maker -> {
+                  checkAbsent(draft.name());
+                  TableDescriptor table = settings.apply(maker.table(draft, turns));
+                  quotas.check(null, table);
+                  return table.withDerived(table.derived().withLoad(load));
+                });
+    return controlPlane.loadPlacement().place(draft.name(), withIndexes(size, draft), creation);
+  }
+
+  /** An index may be sparse, so it adds nothing to the least size. */
+  private static LoadSize withIndexes(LoadSize size, TableDraft draft) {
+    long copies =
+        1
+            + draft.indexes().stream()
+                .filter(index -> index.projection().type() == ProjectionType.ALL)
+                .count();
+    return new LoadSize(copies * size.itemBytes(), size.storedBytesMin());
+  }
+
+  private void checkAbsent(String name) {
+    if (catalog.find(name) != null) {
+      throw new ApiException(
+          new ApiError(ErrorType.RESOURCE_IN_USE, "Table already exists: " + name));
+    }
   }
 
   /** Waits for the global indexes, then activates the table. Idempotent. */

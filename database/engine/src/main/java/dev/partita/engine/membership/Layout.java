@@ -235,6 +235,16 @@ public final class Layout {
     return holder(node).fits(bytes, fill);
   }
 
+  /** How many bytes a node's disk can still take; the greatest long if its size is unknown. */
+  @Internal
+  public long roomBytes(NodeId node, Fill fill) {
+    Holder holder = holder(node);
+    DiskUse.Disk disk = holder.disk;
+    return disk == null
+        ? Long.MAX_VALUE
+        : Math.max(0, (long) (fill.max * disk.sizeBytes()) - disk.usedBytes() - holder.comingBytes);
+  }
+
   /** Counts {@code bytes} that are going to be copied to a node. */
   @Internal
   public void reserve(NodeId node, long bytes) {

@@ -12,6 +12,7 @@ import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.PlacementPlan;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ final class ModelCluster {
   Membership membership = Membership.NONE.writing(GroupStatus.FORMAT);
   int processors = 8;
   boolean hasHeadroom;
+  boolean isLoading;
   int rounds;
   long partitionBytesMoved;
   long replicaBytesMoved;
@@ -80,6 +82,11 @@ final class ModelCluster {
     }
     membership =
         new Membership(nodes, membership.placements(), membership.format(), membership.statuses());
+    place();
+  }
+
+  void addGroups(int count) {
+    carryOut(Collections.nCopies(count, new Step.AddGroup(running().getFirst(), "")));
     place();
   }
 
@@ -211,7 +218,8 @@ final class ModelCluster {
                     : report(group))
             .toList(),
         excluded,
-        disks());
+        disks(),
+        isLoading);
   }
 
   /** Every placed replica is complete. */

@@ -102,6 +102,18 @@ class PlannerTest {
   }
 
   @Test
+  void emptyGroupsAreKeptWhileATableIsBeingLoaded() {
+    ModelCluster cluster = withOneGroup(0, 0);
+    cluster.addGroups(7);
+    cluster.isLoading = true;
+    cluster.settle(1, "loading");
+    assertEquals(8, cluster.groups().size());
+    cluster.isLoading = false;
+    cluster.settle(80, "loaded");
+    assertEquals(3, cluster.groups().size());
+  }
+
+  @Test
   void smallIdleTablesAreLeftAlone() {
     ModelCluster cluster = founded(3, GB / 2, 150);
     cluster.join(9, 3, NO_LIMIT);

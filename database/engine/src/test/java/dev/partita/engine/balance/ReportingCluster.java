@@ -49,6 +49,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   CompletableFuture<Optional<byte[]>> cut =
       CompletableFuture.completedFuture(Optional.of(new byte[1]));
   int reportsAsked;
+  boolean isGroupCountSet;
   Balancer balancer;
 
   private final int groups;
@@ -85,6 +86,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
             this,
             node.clock,
             BalanceSettings.DEFAULT,
+            isGroupCountSet,
             new ConcurrentHashMap<>()));
   }
 
