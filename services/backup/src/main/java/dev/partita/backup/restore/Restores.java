@@ -14,6 +14,7 @@ import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.engine.controlplane.LoadSize;
 import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.feed.ItemLoader;
 import dev.partita.engine.group.Images;
@@ -99,8 +100,8 @@ public final class Restores implements JobType<RestoreJob> {
             source.table().arn(),
             backupArn,
             engine.serviceClock().translate(source.asOfMillis(time, engine.clock().wallMillis())));
-    TableDescriptor table =
-        engine.loads().create(target, load, source.table().itemBytes(), settings);
+    LoadSize size = RestoreSize.of(source, time, service.archives().files(source.id()));
+    TableDescriptor table = engine.loads().create(target, load, size, settings);
     jobs.start(
         this,
         new RestoreJob(

@@ -3,6 +3,7 @@ package dev.partita.backup.transfer;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.base.Internal;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
@@ -29,8 +30,14 @@ public final class JobCaller {
 
   /** Reads the caller of a job. */
   public JobCaller(BackupService service, JobState job) throws IOException {
+    this(service, job.id());
+  }
+
+  /** The same for a job that may not be stored yet. */
+  @Internal
+  public JobCaller(BackupService service, String jobId) throws IOException {
     this.service = service;
-    this.stored = records(service).find(job.id());
+    this.stored = records(service).find(jobId);
   }
 
   /** Stores the caller of a new job. Call it before the job is stored. */

@@ -17,6 +17,7 @@ import dev.partita.backup.transfer.load.InputObjects;
 import dev.partita.backup.transfer.load.LoadInput;
 import dev.partita.backup.transfer.load.LoadPass;
 import dev.partita.backup.transfer.load.LoadProgress;
+import dev.partita.engine.controlplane.LoadSize;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
@@ -29,7 +30,9 @@ import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The import operations and their jobs. */
@@ -86,7 +89,14 @@ public final class Imports extends TransferJobs<ImportJob> {
     long now = now();
     String id = JobIds.next(now);
     JobCaller.store(service, id, context);
-    TableDescriptor table = engine.loads().create(request.table(), new TableLoad(id), 0);
+    S3Location source = request.input().source();
+    LoadSize size =
+        ImportSize.of(
+            () -> new JobCaller(service, id).open(source),
+            Objects.requireNonNullElse(source.prefix(), ""),
+            request.input().compression());
+    TableDescriptor table =
+        engine.loads().create(request.table(), new TableLoad(id), size, UnaryOperator.identity());
     ImportJob job = new ImportJob(JobState.started(id, table, now), request, LoadProgress.NONE, 0);
     if (request.clientToken() == null) {
       return response(launch(job, null));
