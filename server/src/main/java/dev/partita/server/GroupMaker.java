@@ -2,6 +2,7 @@ package dev.partita.server;
 
 import dev.partita.base.Clock;
 import dev.partita.base.TurnThreads;
+import dev.partita.base.thread.BulkThread;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.ReplicationGroup;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -27,6 +29,10 @@ final class GroupMaker {
 
   private static final int PREFETCHES_MAX = 4_096;
 
+  /** Each holds a snapshot while it counts the items of a partition that is being split. */
+  private static final int COUNTING_THREADS =
+      Math.max(2, Runtime.getRuntime().availableProcessors() / 8);
+
   private final GroupStores stores;
   private final GroupLimits limits;
   private final NodeBasics basics;
@@ -36,6 +42,15 @@ final class GroupMaker {
 
   /** Apart from the read pool, so that prefetches neither delay nor displace reads of clients. */
   private final TurnThreads<Integer> prefetches;
+
+  private final ThreadPoolExecutor counting =
+      new ThreadPoolExecutor(
+          0,
+          COUNTING_THREADS,
+          FINISH_MAX.toSeconds(),
+          TimeUnit.SECONDS,
+          new SynchronousQueue<>(),
+          BulkThread.factory("split"));
 
   private record Made(ReplicationGroup group, ThreadPoolExecutor writer) {}
 
@@ -91,6 +106,7 @@ final class GroupMaker {
       paced.follow(group.counts()::commands);
     }
     if (basics.account() == null) { // An account never reads the disk.
+      group.countWith(counting);
       group
           .prefetcher()
           .start(
@@ -132,6 +148,7 @@ final class GroupMaker {
       Thread.currentThread().interrupt();
     } finally {
       prefetches.close();
+      counting.shutdown(); // A count ends when its store closes.
     }
   }
 }

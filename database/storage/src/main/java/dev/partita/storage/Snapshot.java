@@ -11,7 +11,13 @@ public interface Snapshot extends StoreReader, AutoCloseable {
   /** A cursor to the end of a family, whose reads evict nothing from the block cache. */
   @Internal
   default Cursor uncachedCursor(ColumnFamily family, byte[] startInclusive) {
-    return cursor(family, startInclusive, new byte[0], Direction.FORWARD);
+    return uncachedCursor(family, startInclusive, new byte[0]);
+  }
+
+  /** The same over a range. */
+  @Internal
+  default Cursor uncachedCursor(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {
+    return cursor(family, startInclusive, endExclusive, Direction.FORWARD);
   }
 
   /** Closing twice has no effect. */

@@ -2,6 +2,7 @@ package dev.partita.engine.controlplane;
 
 import dev.partita.base.Bytes;
 import dev.partita.base.Scheduler;
+import dev.partita.base.retry.Backoff;
 import dev.partita.engine.controlplane.TableTurns.Turn;
 import dev.partita.engine.group.GroupCommand.SplitPartition;
 import dev.partita.engine.group.Outcome;
@@ -35,7 +36,10 @@ final class PartitionSplits {
   /** More than any load or size needs; the map of a table is in the memory of every node. */
   private static final int PARTITIONS_MAX = 10_000;
 
-  private static final long COUNTING_PAUSE_MILLIS = 2;
+  /** Each question interrupts the group's batches, and a count may take minutes. */
+  private static final Backoff COUNTING_POLL = new Backoff(2, 250);
+
+  private static final long ATTEMPT_PAUSE_MILLIS = 2;
   private static final long RETRY_MILLIS = 1_000;
 
   /** So often a group is asked before its partition takes writes again for a second. */
@@ -196,7 +200,7 @@ final class PartitionSplits {
         if (attemptsLeft > 0) {
           scheduler.schedule(
               () -> turn.then(() -> replace(turn, replacement, attemptsLeft - 1)),
-              COUNTING_PAUSE_MILLIS);
+              ATTEMPT_PAUSE_MILLIS);
         } else {
           scheduler.schedule(() -> jobs.goOn(table.name()), RETRY_MILLIS);
           replacement.next.accept(table);
@@ -245,21 +249,24 @@ final class PartitionSplits {
                     callback));
   }
 
-  /** Has the group count until it is ready; the table can change meanwhile. */
+  /** Asks the group until it has counted; the table can change meanwhile. */
   private void count(TableDescriptor table, PartitionMap map, TableDescriptor divided) {
     if (counted.add(table.name())) {
-      countOn(table, map, divided);
+      countOn(table, map, divided, COUNTING_POLL.initialMillis());
     }
   }
 
-  private void countOn(TableDescriptor table, PartitionMap map, TableDescriptor divided) {
+  private void countOn(
+      TableDescriptor table, PartitionMap map, TableDescriptor divided, long pauseMillis) {
     submit(
         map,
         divided,
         /* isCountedOnly= */ true,
         outcome -> {
           if (outcome instanceof Outcome.NotReady) {
-            scheduler.schedule(() -> countOn(table, map, divided), COUNTING_PAUSE_MILLIS);
+            scheduler.schedule(
+                () -> countOn(table, map, divided, COUNTING_POLL.nextMillis(pauseMillis)),
+                pauseMillis);
           } else {
             counted.remove(table.name());
             scheduler.schedule(

@@ -83,7 +83,7 @@ final class BatchEvaluator {
         new AccompanyingRows(store, changeListener, indexRows, entryBytesMax / 2);
     this.transactions =
         new TransactionEvaluator(store, state, clock, limits, effects, entryBytesMax);
-    this.control = new PartitionEvaluator(store, state, time, clock);
+    this.control = new PartitionEvaluator(store, state, clock);
   }
 
   /**

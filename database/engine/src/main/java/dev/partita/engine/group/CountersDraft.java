@@ -34,7 +34,7 @@ final class CountersDraft {
 
   /** Counts a change of the item at a storage key and returns its sequence. */
   long change(byte[] key, int items, long bytes) {
-    if (upper != null && upper.hasItem(key)) {
+    if (upper != null && upper.has(key)) {
       upperChanges().item(items, bytes);
     }
     itemCount += items;
@@ -61,7 +61,7 @@ final class CountersDraft {
 
   /** Counts a change of the row of a local index at a storage key. */
   void changeLocalIndex(byte[] key, int number, int rows, long bytes) {
-    if (upper != null && upper.hasRow(key)) {
+    if (upper != null && upper.has(key)) {
       upperChanges().row(number, rows, bytes);
     }
     for (int place = 0; place < localIndexes.size(); place++) {

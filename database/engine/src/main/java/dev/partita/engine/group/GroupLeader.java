@@ -41,6 +41,7 @@ final class GroupLeader {
     this.leadership = new Leadership(term, parts.log());
     this.store = parts.store();
     this.state = state;
+    state.ledIn(leadership, parts.counting());
     state.transactions.pending().forEach(each -> inheritedTransactions.add(each.id()));
     state.transactions.committed().forEach(each -> inheritedTransactions.add(each.id()));
     this.heldAnswers = new HeldAnswers(state);

@@ -9,6 +9,7 @@ import dev.partita.replication.ReplicationLog;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WriteSet;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -28,7 +29,37 @@ record GroupParts(
     WriterCounts counts,
     Capacities capacities,
     Prefetcher prefetcher,
-    ChangeSalts salts) {
+    ChangeSalts salts,
+    CountingThreads counting) {
+
+  /** The parts of a replica that has just been opened. */
+  GroupParts(
+      KeyValueStore store,
+      ReplicationLog log,
+      Clock clock,
+      RandomSource random,
+      Executor executor,
+      FatalErrorHandler fatalErrorHandler,
+      GroupLimits limits,
+      ChangeListener changeListener,
+      Capacities capacities) {
+    this(
+        store,
+        log,
+        clock,
+        random,
+        executor,
+        fatalErrorHandler,
+        limits,
+        changeListener,
+        new CopyOnWriteArraySet<>(),
+        new CopyOnWriteArraySet<>(),
+        new WriterCounts(),
+        capacities,
+        new Prefetcher(clock),
+        new ChangeSalts(random),
+        new CountingThreads(executor));
+  }
 
   /** The same over another store. */
   GroupParts over(KeyValueStore next) {
@@ -46,7 +77,8 @@ record GroupParts(
         counts,
         capacities,
         prefetcher,
-        salts);
+        salts,
+        counting);
   }
 
   /** Tells the observers that the store has a write set. */

@@ -13,6 +13,9 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +39,27 @@ final class GroupState {
    */
   final Map<PartitionId, Long> newExpiries = new ConcurrentHashMap<>();
 
+  private Predicate<Runnable> countingThreads = _ -> false;
+  private BooleanSupplier isOver = () -> true;
+
   GroupState(Capacities capacities) {
     this.capacities = capacities;
+  }
+
+  /** Called once, before the writer starts. */
+  void ledIn(Leadership leadership, CountingThreads threads) {
+    isOver = leadership::isOver;
+    countingThreads = threads::tryStart;
+  }
+
+  /**
+   * Runs {@code count} beside the writer, or returns false if no thread is free. Its argument tells
+   * whether the partition or the leadership is gone.
+   */
+  boolean tryCount(PartitionState partition, Consumer<BooleanSupplier> count) {
+    PartitionId id = partition.descriptor.id();
+    return countingThreads.test(
+        () -> count.accept(() -> isOver.getAsBoolean() || !partition.equals(find(id))));
   }
 
   /** Reads the state that is stored: each kind of record at once, as there may be many. */

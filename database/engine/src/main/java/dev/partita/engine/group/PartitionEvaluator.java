@@ -1,6 +1,5 @@
 package dev.partita.engine.group;
 
-import dev.partita.base.Clock;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.change.ChangeLogState;
 import dev.partita.engine.change.StreamShard;
@@ -29,8 +28,8 @@ final class PartitionEvaluator {
   private final ExportEvaluator exports;
   private final ImportEvaluator imports;
 
-  PartitionEvaluator(KeyValueStore store, GroupState state, Clock time, HybridLogicalClock clock) {
-    this.splits = new SplitEvaluator(store, state, time, clock);
+  PartitionEvaluator(KeyValueStore store, GroupState state, HybridLogicalClock clock) {
+    this.splits = new SplitEvaluator(store, state, clock);
     this.feeds = new FeedEvaluator(store, state, clock);
     this.exports = new ExportEvaluator(store, state, clock);
     this.imports = new ImportEvaluator(store, state, clock);

@@ -1,6 +1,7 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.change.ChangeLogState;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -88,12 +88,7 @@ public final class ReplicationGroup implements Group {
             fatalErrorHandler,
             limits,
             changeListener,
-            new CopyOnWriteArraySet<>(),
-            new CopyOnWriteArraySet<>(),
-            new WriterCounts(),
-            capacities,
-            new Prefetcher(clock),
-            new ChangeSalts(random));
+            capacities);
     this.leader = new GroupLeader(0, new GroupState(capacities), parts, this::turnedAway);
     leader.leadership.end();
     this.tasks = new GroupTasks(this, fatalErrorHandler);
@@ -143,6 +138,12 @@ public final class ReplicationGroup implements Group {
   /** Reads cold items ahead of the writer, once it is started. */
   public Prefetcher prefetcher() {
     return parts.prefetcher();
+  }
+
+  /** Sets the threads that count items for splits; they reject a count if all are busy. */
+  @Internal
+  public void countWith(Executor threads) {
+    parts.counting().use(threads);
   }
 
   /** Sets the source of the newest format that may be written; without one it is the oldest. */

@@ -1,10 +1,12 @@
 package dev.partita.engine.group;
 
-import dev.partita.base.Clock;
+import dev.partita.base.Bytes;
 import dev.partita.base.HybridLogicalClock;
 import dev.partita.engine.group.GroupCommand.SplitPartition;
 import dev.partita.storage.KeyValueStore;
+import dev.partita.storage.Snapshot;
 import dev.partita.storage.format.KeyRange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces a partition by two. Items, rows and marks of expiry stay where they are. The parent
@@ -12,9 +14,6 @@ import dev.partita.storage.format.KeyRange;
  * and shards of which its last one is the parent.
  */
 final class SplitEvaluator {
-  /** So long clients may wait while it counts. */
-  private static final long COUNTING_NANOS_MAX = 2_000_000;
-
   /**
    * So long it takes no writes before the next attempt: changes of its children must not reach the
    * global indexes before its own.
@@ -23,13 +22,11 @@ final class SplitEvaluator {
 
   private final KeyValueStore store;
   private final GroupState state;
-  private final Clock time;
   private final HybridLogicalClock clock;
 
-  SplitEvaluator(KeyValueStore store, GroupState state, Clock time, HybridLogicalClock clock) {
+  SplitEvaluator(KeyValueStore store, GroupState state, HybridLogicalClock clock) {
     this.store = store;
     this.state = state;
-    this.time = time;
     this.clock = clock;
   }
 
@@ -46,12 +43,8 @@ final class SplitEvaluator {
     if (parent == null || !parent.descriptor.range().equals(both)) {
       return new Outcome.WrongPartition();
     }
-    UpperPart upper = parent.upper;
-    if (upper == null || !upper.beginsAt(split.upper().range().start())) {
-      upper = new UpperPart(parent.descriptor, split.upper().range().start());
-      parent.upper = upper;
-    }
-    if (!upper.count(store, time, COUNTING_NANOS_MAX)) {
+    UpperPart upper = counted(parent, split.upper().range().start());
+    if (upper == null) {
       return new Outcome.NotReady();
     }
     if (split.isCountedOnly()) {
@@ -65,6 +58,39 @@ final class SplitEvaluator {
     }
     replace(parent, upper, split, batch);
     return new Outcome.Applied(null, null);
+  }
+
+  /** The part from {@code cut} on; null until it is counted, which this begins. */
+  private @Nullable UpperPart counted(PartitionState parent, Bytes cut) {
+    UpperPart upper = parent.upper;
+    if (upper != null && !upper.serves(cut)) {
+      upper.cancel();
+      upper = null;
+    }
+    // After a failure, the next attempt begins anew.
+    parent.upper = null;
+    upper = upper == null ? begin(parent, cut) : upper;
+    boolean isCounted = upper != null && upper.isCounted();
+    parent.upper = upper;
+    return isCounted ? upper : null;
+  }
+
+  /**
+   * No entry is in flight during a control command, so the snapshot has exactly the changes that
+   * the new part does not learn of. Returns null if no thread is free.
+   */
+  private @Nullable UpperPart begin(PartitionState parent, Bytes cut) {
+    UpperPart upper = new UpperPart(parent.descriptor, cut);
+    if (parent.counters.itemCount() == 0) {
+      upper.countNothing();
+      return upper;
+    }
+    Snapshot snapshot = store.snapshot();
+    if (state.tryCount(parent, isOver -> upper.count(snapshot, isOver))) {
+      return upper;
+    }
+    snapshot.close();
+    return null;
   }
 
   private void replace(PartitionState parent, UpperPart upper, SplitPartition split, Batch batch) {

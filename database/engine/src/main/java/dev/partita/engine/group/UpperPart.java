@@ -1,37 +1,39 @@
 package dev.partita.engine.group;
 
 import dev.partita.base.Bytes;
-import dev.partita.base.Clock;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Cursor;
-import dev.partita.storage.Direction;
-import dev.partita.storage.KeyValueStore;
+import dev.partita.storage.Snapshot;
 import dev.partita.storage.format.Envelope;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts what of a partition lies from a key on, exactly, while the partition is written: a split
- * must know it, and there may be millions of items. Each step counts some more; what changes among
- * those that are counted is added when it is applied. For the group's writer only.
+ * must know it, and there may be millions of items. Another thread counts a snapshot, and the
+ * writer adds all changes after that snapshot. Only {@link #count} runs beside the writer.
  */
 final class UpperPart {
-  private static final int KEYS_BETWEEN_LOOKS_AT_CLOCK = 64;
+  /** A count is cancelled, or notices that the store is closing, only between two cursors. */
+  private static final int CURSOR_BYTES_MAX = 4 << 20;
 
   private final Bytes cut;
   private final byte[] end;
+  private final boolean hasRows;
 
-  /** The first item that is not counted yet; null after the last. */
-  private byte @Nullable [] nextItem;
-
-  /** The same for rows of local indexes. */
-  private byte @Nullable [] nextRow;
-
+  /** The changes since the snapshot, and its content too once that is {@link #isCounted}. */
   private final Counts counts = new Counts();
+
+  private final CompletableFuture<Counts> ofSnapshot = new CompletableFuture<>();
+  private boolean isCounted;
 
   /** Items and rows of local indexes; or changes of their numbers. */
   static final class Counts {
@@ -63,83 +65,97 @@ final class UpperPart {
   UpperPart(PartitionDescriptor partition, Bytes cut) {
     this.cut = cut;
     this.end = partition.range().end().array();
-    this.nextItem = cut.array();
-    this.nextRow = partition.schema().localIndexes().isEmpty() ? null : cut.array();
+    this.hasRows = !partition.schema().localIndexes().isEmpty();
   }
 
-  boolean beginsAt(Bytes key) {
-    return cut.equals(key);
+  /** Whether it is of use for a split at a key. */
+  boolean serves(Bytes key) {
+    return cut.equals(key) && !ofSnapshot.isCancelled();
   }
 
-  /** Whether a change of the item at a key changes what is counted already. */
-  boolean hasItem(byte[] key) {
-    return isBetween(key, nextItem);
+  /** Whether it has the partition's item or local index row at a key. */
+  boolean has(byte[] key) {
+    return Bytes.wrap(key).compareTo(cut) >= 0;
   }
 
-  /** Whether a change of the local index row at a key changes what is counted already. */
-  boolean hasRow(byte[] key) {
-    return isBetween(key, nextRow);
-  }
-
-  private boolean isBetween(byte[] key, byte @Nullable [] next) {
-    Bytes wrapped = Bytes.wrap(key);
-    return wrapped.compareTo(cut) >= 0 && (next == null || wrapped.compareTo(Bytes.wrap(next)) < 0);
-  }
-
-  /** Adds what has changed among the counted. */
+  /** Adds changes that were applied after the snapshot. */
   void changed(Counts changes) {
     counts.add(changes);
   }
 
-  /**
-   * Counts on for some time.
-   *
-   * @return whether everything is counted
-   */
-  boolean count(KeyValueStore store, Clock clock, long nanosMax) {
-    long until = clock.monotonicNanos() + nanosMax;
-    if (nextItem != null) {
-      nextItem =
-          count(
-              store, ColumnFamily.ITEMS, nextItem, clock, until, (_, size) -> counts.item(1, size));
-    }
-    if (nextItem == null && nextRow != null) {
-      nextRow =
-          count(
-              store,
-              ColumnFamily.LOCAL_INDEX_ROWS,
-              nextRow,
-              clock,
-              until,
-              (key, size) -> counts.row(key[ItemKeyFormat.sortKeyOffset(key)], 1, size));
-    }
-    return nextItem == null && nextRow == null;
+  /** Takes the place of {@link #count} for a partition without items. */
+  void countNothing() {
+    ofSnapshot.complete(new Counts());
   }
 
-  @FunctionalInterface
-  private interface Counter {
-    void count(byte[] key, int size);
+  /** Stops the count soon. */
+  void cancel() {
+    ofSnapshot.cancel(false);
+  }
+
+  /** Counts a snapshot and closes it. Gives up once {@code isOver}. */
+  void count(Snapshot snapshot, BooleanSupplier isOver) {
+    Counts found = new Counts();
+    try (snapshot) {
+      count(snapshot, ColumnFamily.ITEMS, isOver, (_, size) -> found.item(1, size));
+      if (hasRows) {
+        count(
+            snapshot,
+            ColumnFamily.LOCAL_INDEX_ROWS,
+            isOver,
+            (key, size) -> found.row(key[ItemKeyFormat.sortKeyOffset(key)], 1, size));
+      }
+    } catch (RuntimeException failure) {
+      ofSnapshot.completeExceptionally(failure);
+    }
+    ofSnapshot.complete(found);
+  }
+
+  private void count(
+      Snapshot snapshot,
+      ColumnFamily family,
+      BooleanSupplier isOver,
+      ObjIntConsumer<byte[]> counter) {
+    byte[] from = cut.array();
+    while (from != null) {
+      if (ofSnapshot.isCancelled() || isOver.getAsBoolean()) {
+        throw new CancellationException();
+      }
+      from = countSome(snapshot, family, from, counter);
+    }
   }
 
   /** Returns the first key that is not counted; null after the last. */
-  private byte @Nullable [] count(
-      KeyValueStore store,
-      ColumnFamily family,
-      byte[] from,
-      Clock clock,
-      long until,
-      Counter counter) {
-    int counted = 0;
-    try (Cursor cursor = store.cursor(family, from, end, Direction.FORWARD)) {
+  private byte @Nullable [] countSome(
+      Snapshot snapshot, ColumnFamily family, byte[] from, ObjIntConsumer<byte[]> counter) {
+    long bytes = 0;
+    try (Cursor cursor = snapshot.uncachedCursor(family, from, end)) {
       for (; cursor.isValid(); cursor.next()) {
-        if (++counted % KEYS_BETWEEN_LOOKS_AT_CLOCK == 0 && clock.monotonicNanos() - until >= 0) {
-          return cursor.key();
-        }
         byte[] key = cursor.key();
-        counter.count(key, Envelope.open(key, cursor.value()).itemSize());
+        if (bytes >= CURSOR_BYTES_MAX) {
+          return key;
+        }
+        byte[] value = cursor.value();
+        bytes += key.length + value.length;
+        counter.accept(key, Envelope.open(key, value).itemSize());
       }
     }
     return null;
+  }
+
+  /** Whether everything is counted. Throws what the count has met, such as damage. */
+  boolean isCounted() {
+    switch (ofSnapshot.state()) {
+      case RUNNING, CANCELLED -> {}
+      case FAILED -> throw (RuntimeException) ofSnapshot.exceptionNow();
+      case SUCCESS -> {
+        if (!isCounted) {
+          isCounted = true;
+          counts.add(ofSnapshot.resultNow());
+        }
+      }
+    }
+    return isCounted;
   }
 
   /** The counts of this part, once everything is counted. */

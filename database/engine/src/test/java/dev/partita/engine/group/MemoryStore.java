@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A store in a sorted map. */
@@ -36,8 +37,13 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   private final Map<ColumnFamily, Set<Bytes>> damaged = new EnumMap<>(ColumnFamily.class);
   private @Nullable Runnable afterNextCursor;
   private int cursorCount;
+  private final Map<ColumnFamily, AtomicLong> scanned = new EnumMap<>(ColumnFamily.class);
   final List<KeyRange> reclaimedItems = new ArrayList<>();
   private boolean closed;
+
+  /** Receives each snapshot. */
+  Consumer<MemoryStore> snapshots = _ -> {};
+
   private volatile Predicate<byte[]> isCached = _ -> true;
   private volatile Consumer<byte[]> readFromDisk = _ -> {};
 
@@ -155,7 +161,14 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
       afterNextCursor = null;
       action.run();
     }
-    return new MapCursor(direction == Direction.FORWARD ? range : range.descendingMap());
+    return new MapCursor(
+        direction == Direction.FORWARD ? range : range.descendingMap(),
+        scanned.computeIfAbsent(family, _ -> new AtomicLong()));
+  }
+
+  /** How many rows of some families cursors have visited. */
+  synchronized long rowsScanned(ColumnFamily... some) {
+    return Stream.of(some).map(scanned::get).mapToLong(rows -> rows == null ? 0 : rows.get()).sum();
   }
 
   /** How many cursors were made so far. */
@@ -167,16 +180,19 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
   public synchronized MemoryStore snapshot() {
     family(ColumnFamily.META);
     MemoryStore copy = new MemoryStore();
+    snapshots.accept(copy);
     families.forEach((family, content) -> copy.families.put(family, new TreeMap<>(content)));
     return copy;
   }
 
   private static final class MapCursor implements Cursor {
     private final NavigableMap<Bytes, byte[]> range;
+    private final AtomicLong visited;
     private Iterator<Map.Entry<Bytes, byte[]>> rest;
     private Map.@Nullable Entry<Bytes, byte[]> current;
 
-    MapCursor(NavigableMap<Bytes, byte[]> range) {
+    MapCursor(NavigableMap<Bytes, byte[]> range, AtomicLong visited) {
+      this.visited = visited;
       this.range = range;
       this.rest = range.entrySet().iterator();
       next();
@@ -190,6 +206,7 @@ public final class MemoryStore implements KeyValueStore, Snapshot {
     @Override
     public void next() {
       current = rest.hasNext() ? rest.next() : null;
+      visited.addAndGet(current == null ? 0 : 1);
     }
 
     private Map.Entry<Bytes, byte[]> current() {

@@ -67,8 +67,8 @@ final class RocksDbSnapshot implements Snapshot {
   }
 
   @Override
-  public Cursor uncachedCursor(ColumnFamily family, byte[] startInclusive) {
-    return cursor(family, startInclusive, new byte[0], Direction.FORWARD, /* fillsCache= */ false);
+  public Cursor uncachedCursor(ColumnFamily family, byte[] startInclusive, byte[] endExclusive) {
+    return cursor(family, startInclusive, endExclusive, Direction.FORWARD, /* fillsCache= */ false);
   }
 
   private Cursor cursor(
