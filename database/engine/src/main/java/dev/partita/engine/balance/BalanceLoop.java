@@ -57,6 +57,7 @@ final class BalanceLoop {
   private final ClusterChanges changes;
   private final Clock clock;
   private final BalanceSettings settings;
+  private final boolean isGroupCountSet;
   private final Backoffs backoffs;
   private final StepRunner runner;
   private final Persistence persistence;
@@ -83,6 +84,7 @@ final class BalanceLoop {
     this.changes = parts.changes;
     this.clock = parts.clock;
     this.settings = parts.settings;
+    this.isGroupCountSet = parts.isGroupCountSet;
     this.backoffs = new Backoffs(clock, settings.after().toMillis());
     this.runner = new StepRunner(parts, backoffs, isOver);
     this.persistence = new Persistence(settings);
@@ -184,7 +186,7 @@ final class BalanceLoop {
     ClusterView view = new ClusterView(taken, catalog, changes.moves(), backoffs);
     // After the moves were listed, so that one that has just failed is not started again.
     isHurried |= runner.noteEndings();
-    ClusterLoad load = view.load(changed);
+    ClusterLoad load = view.load(changed, isGroupCountSet);
     List<Step> steps =
         isAlone() || BalancePause.isSet(catalog)
             ? new Planner(load, settings).plan(Set.of())
@@ -249,7 +251,8 @@ final class BalanceLoop {
     if (problem != null) {
       return new Proposal(problem, List.of());
     }
-    ClusterLoad load = new ClusterView(taken, catalog, changes.moves(), backoffs).load(changed);
+    ClusterLoad load =
+        new ClusterView(taken, catalog, changes.moves(), backoffs).load(changed, isGroupCountSet);
     List<Step> steps = persistence.preview(load);
     if (!steps.isEmpty()) {
       return new Proposal(null, steps);

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the active nodes that report, ordered by id
  * @param groups the data groups that are not retired, ordered by id
  * @param excluded the degraded groups, by id. They count for their nodes, but take part in no step
- * @param isLoading whether a restore or import is filling a table
  */
 record ClusterLoad(
     Membership membership,
@@ -25,7 +24,16 @@ record ClusterLoad(
     List<GroupLoad> groups,
     Map<Integer, Exclusion> excluded,
     DiskUse disks,
-    boolean isLoading) {
+    Outlook outlook) {
+
+  /**
+   * What is known of the groups that will be needed, beyond all measurements.
+   *
+   * @param requestedLoad the provisioned or warm throughput of all tables and indexes
+   * @param isLoading whether a restore or import is filling a table
+   * @param isGroupCountSet whether the operator has chosen the number of groups
+   */
+  record Outlook(double requestedLoad, boolean isLoading, boolean isGroupCountSet) {}
 
   /** A degraded group. Without a {@code leader}, its size and load are unknown. */
   record Exclusion(@Nullable NodeId leader) {}

@@ -14,8 +14,10 @@ import dev.partita.engine.metadata.PartitionSplit;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.metadata.Throughput;
 import dev.partita.engine.move.MovePhase;
 import dev.partita.engine.move.MoveProgress;
+import dev.partita.model.api.WarmThroughput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +36,7 @@ final class ClusterView {
   private final Set<Integer> busy = new HashSet<>();
   private final Map<NodeId, Long> coming = new HashMap<>();
   private boolean isLoading;
+  private double requestedLoad;
 
   /** What the replicas of a group have reported together. */
   private static final class Sum {
@@ -53,6 +56,7 @@ final class ClusterView {
     draining.removeIf(group -> survey.membership.state(group) != State.DRAINING);
     for (TableDescriptor table : catalog.allTables().values()) {
       isLoading |= table.derived().load() != null;
+      Throughput.allOf(table).forEach(one -> requestedLoad += requested(one));
       for (PartitionMap map : table.maps()) {
         PartitionSplit split = map.split();
         if (split != null) {
@@ -63,6 +67,15 @@ final class ClusterView {
         }
       }
     }
+  }
+
+  /** The warm throughput that every on-demand table has by default was not requested. */
+  private static double requested(Throughput throughput) {
+    WarmThroughput warm = throughput.warm();
+    Long reads = warm == null ? null : warm.readUnitsPerSecond();
+    Long writes = warm == null ? null : warm.writeUnitsPerSecond();
+    return Math.max(throughput.writeUnits(), writes == null ? 0 : writes)
+        + Math.max(throughput.readUnits(), reads == null ? 0 : reads) / LoadMeter.READS_PER_WRITE;
   }
 
   /**
@@ -141,7 +154,7 @@ final class ClusterView {
   }
 
   /** The planner's input. The reports on {@code changed} groups may precede their last change. */
-  ClusterLoad load(Set<Integer> changed) {
+  ClusterLoad load(Set<Integer> changed, boolean isGroupCountSet) {
     List<ClusterLoad.Node> nodes = new ArrayList<>();
     for (ClusterNode node : survey.membership.members()) {
       if (node.state() == ClusterNode.State.ACTIVE && survey.hasReported(node.id())) {
@@ -170,7 +183,13 @@ final class ClusterView {
               backoffs.holds(Subject.TARGET, group)));
     }
     return new ClusterLoad(
-        survey.membership, catalog.groupCount(), nodes, groups, excluded, disks(), isLoading);
+        survey.membership,
+        catalog.groupCount(),
+        nodes,
+        groups,
+        excluded,
+        disks(),
+        new ClusterLoad.Outlook(requestedLoad, isLoading, isGroupCountSet));
   }
 
   /** What running moves have yet to copy counts as used. */

@@ -48,7 +48,7 @@ final class Draft {
 
   final BalanceSettings settings;
   final int initialGroups;
-  final boolean isLoading;
+  final ClusterLoad.Outlook outlook;
   final List<Host> hosts = new ArrayList<>();
   final List<Bin> bins = new ArrayList<>();
   final List<Step> steps = new ArrayList<>();
@@ -80,7 +80,7 @@ final class Draft {
     this.membership = cluster.membership();
     this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
-    this.isLoading = cluster.isLoading();
+    this.outlook = cluster.outlook();
     for (ClusterLoad.Node node : cluster.nodes()) {
       Host host = new Host(node, Objects.requireNonNull(membership.find(node.id())).zone());
       hosts.add(host);
@@ -219,6 +219,21 @@ final class Draft {
         && (keptGroups > 1
             || total(BYTES) >= SOLE_GROUP_BYTES_MAX
             || hosts.stream().anyMatch(host -> !host.hasHeadroom && host.keptGroups() > 0));
+  }
+
+  /**
+   * How many groups the cluster should have before any load shows: those for its processors, and
+   * for the requested throughput up to one for each writer. Small machines count for neither.
+   */
+  int groupsAhead() {
+    if (outlook.isGroupCountSet() || activeNodes == 1) {
+      return 0;
+    }
+    double forRequests =
+        Math.ceil(outlook.requestedLoad() / (Transfer.ROOM * GROUP_LOAD_MAX * settings.loadMin()));
+    return Math.max(
+        hosts.stream().mapToInt(host -> Host.groupsAhead(host.processors)).sum(),
+        (int) Math.min(forRequests, hosts.stream().mapToInt(Host::wholeWriters).sum()));
   }
 
   double total(Dimension dimension) {

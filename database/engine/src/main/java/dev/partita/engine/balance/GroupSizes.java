@@ -34,15 +34,18 @@ final class GroupSizes {
     this.draft = draft;
   }
 
-  /** Adds overfull groups and a surplus of groups to {@code found}. */
+  /** Adds overfull groups and a surplus or shortage of groups to {@code found}. */
   void findImbalances(Map<Imbalance, Severity> found) {
     for (Dimension dimension : Dimension.values()) {
       overfull(dimension).forEach(bin -> found.put(imbalance(dimension, bin), Severity.SEVERE));
     }
     // What is needed depends on the processors and the data of the missing part too, and on the
     // items that a load has yet to write.
-    if (draft.isComplete() && !draft.isLoading && draft.keptGroups() > groupsNeeded()) {
+    if (draft.isComplete() && !draft.outlook.isLoading() && draft.keptGroups() > groupsNeeded()) {
       found.put(Imbalance.SURPLUS, Severity.SEVERE);
+    }
+    if (draft.keptGroups() < draft.groupsAhead()) {
+      found.put(Imbalance.SHORTAGE, Severity.SEVERE);
     }
   }
 
@@ -190,6 +193,19 @@ final class GroupSizes {
         .min(Comparator.comparingInt(host -> host.bins(LOAD).size()))
         .map(draft::possibleGroup)
         .orElse(null);
+  }
+
+  /** Adds the groups that the cluster should have ahead of its load, as far as nodes have room. */
+  void addAhead() {
+    int wanted = draft.groupsAhead();
+    String reason = "the processors and the requested throughput call for " + wanted + " groups";
+    while (draft.keptGroups() < wanted) {
+      Bin added = possibleGroup(LOAD);
+      if (added == null) {
+        return;
+      }
+      draft.addGroup(added, reason);
+    }
   }
 
   /** Drains the smallest groups that the cluster does not need. */

@@ -8,10 +8,14 @@ import java.util.List;
 final class Host {
   private static final int PROCESSORS_PER_WRITER = 8;
 
+  /** Half as many groups as writers, since each further group makes log entries smaller. */
+  private static final int PROCESSORS_PER_GROUP_AHEAD = 2 * PROCESSORS_PER_WRITER;
+
   final NodeId id;
   final String zone;
   final boolean hasSpace;
   final boolean hasHeadroom;
+  final int processors;
 
   /** How many led groups its processors can keep busy: each group has one writer. */
   final int writers;
@@ -32,7 +36,18 @@ final class Host {
     this.zone = zone;
     this.hasSpace = !node.isShortOfSpace();
     this.hasHeadroom = node.hasHeadroom();
-    this.writers = Math.max(1, node.processors() / PROCESSORS_PER_WRITER);
+    this.processors = node.processors();
+    this.writers = Math.max(1, wholeWriters());
+  }
+
+  /** How many groups a node adds to its cluster whatever the load; none if it is small. */
+  static int groupsAhead(int processors) {
+    return processors / PROCESSORS_PER_GROUP_AHEAD;
+  }
+
+  /** Like {@link #writers}, but 0 for a small machine. */
+  int wholeWriters() {
+    return processors / PROCESSORS_PER_WRITER;
   }
 
   /** The groups that count for it in a dimension. */

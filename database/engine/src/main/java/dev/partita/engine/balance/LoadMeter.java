@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoadMeter {
   /** As the limits of a partition are related. */
-  private static final double READS_PER_WRITE = 3;
+  static final double READS_PER_WRITE = 3;
 
   private static final long CAUGHT_UP_MILLIS = 2_000;
 

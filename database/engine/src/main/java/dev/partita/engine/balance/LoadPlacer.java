@@ -111,8 +111,9 @@ final class LoadPlacer implements LoadPlacement {
       return remember(creation.create(List.of()), size, survey);
     }
     String obstacle = null;
-    if (plan.groupsLacking() > 0) {
-      obstacle = addGroups(plan.groupsLacking());
+    int lacking = plan.groupsLacking(survey.groupsAhead());
+    if (lacking > 0) {
+      obstacle = addGroups(lacking);
       if (obstacle != null) {
         LOGGER.warn("Table {} is loaded into fewer groups than it needs: {}", table, obstacle);
       }

@@ -80,12 +80,15 @@ final class LoadPlan {
   /**
    * How many groups to add, so that none is too full and each node leads one. With three nodes,
    * every group is on all of them anyway.
+   *
+   * @param byProcessors how many the balancer would soon found
    */
-  int groupsLacking() {
+  int groupsLacking(int byProcessors) {
     double bytes = size.itemBytes() + itemBytes.values().stream().mapToDouble(one -> one).sum();
     int bySize = (int) Math.ceil(bytes / (Transfer.ROOM * Draft.GROUP_BYTES_MAX));
     int nodes = active().size();
-    return Math.max(0, Math.max(bySize, nodes > VOTERS ? nodes : 1) - ready.size());
+    int byMachines = Math.max(byProcessors, nodes > VOTERS ? nodes : 1);
+    return Math.max(0, Math.max(bySize, byMachines) - ready.size());
   }
 
   /** The disks with what is certain to come. */

@@ -56,6 +56,9 @@ final class Planner {
     groups.relieveOverfull(Dimension.LOAD, due);
     groups.relieveOverfull(Dimension.BYTES, due);
     new NodeSpread(draft, Dimension.BYTES, due).propose();
+    if (due.contains(Imbalance.SHORTAGE)) {
+      groups.addAhead();
+    }
     return List.copyOf(draft.steps);
   }
 }

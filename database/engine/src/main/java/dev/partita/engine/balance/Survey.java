@@ -135,6 +135,11 @@ final class Survey {
     return new DiskUse(disks, sizes, Set.copyOf(missing()));
   }
 
+  /** How many groups the processors of the reporting nodes call for. */
+  int groupsAhead() {
+    return reports.values().stream().mapToInt(one -> Host.groupsAhead(one.processors())).sum();
+  }
+
   /** The bytes of items and streams in each group that has a leader. */
   Map<Integer, Long> itemBytes() {
     Map<Integer, Long> bytes = new HashMap<>();

@@ -149,6 +149,13 @@ class LoadPlacerTest {
   }
 
   @Test
+  void threeLargeMachinesGetTheirGroupsFirst() throws IOException {
+    start(3, 100 * GIB);
+    cluster.processors = 32;
+    assertEquals(6, load(2 * GIB, GIB).size());
+  }
+
+  @Test
   void groupsStayBelowTheirMaximumWithAllRunningLoads() throws IOException {
     start(3, 1_000_000 * GIB);
     Map<ReplicationGroupId, Long> bytes = new HashMap<>();

@@ -38,6 +38,8 @@ final class ModelCluster {
   int processors = 8;
   boolean hasHeadroom;
   boolean isLoading;
+  boolean isGroupCountSet;
+  double requestedLoad;
   int rounds;
   long partitionBytesMoved;
   long replicaBytesMoved;
@@ -219,7 +221,7 @@ final class ModelCluster {
             .toList(),
         excluded,
         disks(),
-        isLoading);
+        new ClusterLoad.Outlook(requestedLoad, isLoading, isGroupCountSet));
   }
 
   /** Every placed replica is complete. */

@@ -186,7 +186,7 @@ class PlannerTest {
   }
 
   @Test
-  void nodesWithManyProcessorsGetMoreGroupsOnlyUnderHeavyLoad() {
+  void nodesWithManyProcessorsGetAGroupForEachWriterOnlyUnderHeavyLoad() {
     for (int load : List.of(3_000, 30_000)) {
       ModelCluster cluster = new ModelCluster(BalanceSettings.DEFAULT, 3);
       cluster.processors = 32;
@@ -194,7 +194,7 @@ class PlannerTest {
       cluster.groups().forEach(group -> cluster.put(group, GB, load, 0));
       cluster.settle(80, "load " + load);
       int groups = cluster.groups().size();
-      assertTrue(load == 3_000 ? groups == 3 : groups >= 9 && groups <= 12, groups + " groups");
+      assertTrue(load == 3_000 ? groups == 6 : groups >= 9 && groups <= 12, groups + " groups");
       assertTrue(cluster.peak(LOAD) <= 1.2);
     }
   }

@@ -49,6 +49,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   CompletableFuture<Optional<byte[]>> cut =
       CompletableFuture.completedFuture(Optional.of(new byte[1]));
   int reportsAsked;
+  int processors = 8;
   boolean isGroupCountSet;
   Balancer balancer;
 
@@ -131,7 +132,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
     beforeReport.run();
     NodeReport report =
         new NodeReport(
-            8,
+            processors,
             full.contains(id),
             false,
             freeBytes.apply(id),
