@@ -201,7 +201,7 @@ final class Subjects {
   }
 
   private static Endpoint open(URI address) {
-    return new Endpoint(address, "us-east-1", Optional.empty());
+    return new Endpoint(address, "us-east-1", Optional.empty(), Optional.empty());
   }
 
   private static List<ProcessHandle> handles(List<Child> nodes) {
