@@ -1,6 +1,7 @@
 package dev.partita.cli.bench;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.bench.cost.CostBenchmark;
 import dev.partita.bench.cost.CostBenchmark.Row;
 import dev.partita.bench.harness.ChildProcesses;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code partita bench cost}. */
+@Internal
 @Command(
     name = "cost",
     description = "Compares the servers' processor time per request with another build's.",
