@@ -9,6 +9,7 @@ import dev.partita.bench.harness.ReportTables;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class CostCommand extends BenchSubcommand {
       throw new IllegalArgumentException("--baseline is not a program: " + baseline);
     }
     List<Row> selected = rows.stream().map(CostCommand::row).distinct().toList();
-    return () -> measure(selected);
+    return () -> measure(selected, System.err);
   }
 
   private static Row row(String name) {
@@ -84,7 +85,8 @@ public final class CostCommand extends BenchSubcommand {
     }
   }
 
-  private Result measure(List<Row> selected) throws IOException, InterruptedException {
+  private Result measure(List<Row> selected, PrintStream progress)
+      throws IOException, InterruptedException {
     String own = surroundings.program();
     var settings =
         new CostBenchmark.Settings(
@@ -96,10 +98,10 @@ public final class CostCommand extends BenchSubcommand {
             seconds(warmUpSeconds),
             rounds,
             seconds(durationSeconds));
-    try (ChildProcesses files = new ChildProcesses(Path.of(""), Clock.SYSTEM, System.err)) {
+    try (ChildProcesses files = new ChildProcesses(Path.of(""), Clock.SYSTEM, progress)) {
       var security = new SecuredServers(files.directory(), Clock.SYSTEM);
       List<Map<String, Object>> figures =
-          new CostBenchmark(settings, security, Clock.SYSTEM, System.err).run();
+          new CostBenchmark(settings, security, Clock.SYSTEM, progress).run();
       return new Result(ReportTables.table(figures), new JsonTree(figures).json() + "\n", true);
     }
   }

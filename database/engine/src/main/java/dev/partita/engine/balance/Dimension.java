@@ -27,12 +27,14 @@ enum Dimension {
 
   /** A verb and an amount, such as "holds 1.5 GiB". */
   String describe(double amount) {
-    return this == LOAD ? "serves " + Math.round(amount) + " units/s" : "holds " + size(amount);
+    return this == LOAD
+        ? "serves " + Math.round(amount) + " units/s"
+        : "holds " + size((long) amount);
   }
 
   /** Such as "1.5 GiB". */
-  static String size(double bytes) {
-    double scaled = bytes / 1024;
+  static String size(long bytes) {
+    double scaled = bytes / 1024.0;
     int unit = 0;
     for (; scaled >= 1024 && unit < UNITS.length() - 1; unit++) {
       scaled /= 1024;

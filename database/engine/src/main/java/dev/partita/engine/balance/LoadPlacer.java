@@ -47,7 +47,7 @@ final class LoadPlacer implements LoadPlacement {
   private record Share(Coming whole, long before) {
     /** All growth of the group counts as progress, so this errs towards accepting a load. */
     Coming left(long now) {
-      double done = Math.clamp((now - before) / Math.max(1.0, whole.itemBytes()), 0, 1);
+      double done = Math.clamp((now - before) / (double) Math.max(1, whole.itemBytes()), 0, 1);
       return new Coming(
           whole.group(),
           (long) (whole.itemBytes() * (1 - done)),

@@ -114,7 +114,9 @@ final class LoadPlan {
         ? null
         : "its %d replicas need at least %s each, but the disks have room for %s each"
             .formatted(
-                replicas, Dimension.size(size.storedBytesMin()), Dimension.size(room / replicas));
+                replicas,
+                Dimension.size(size.storedBytesMin()),
+                Dimension.size((long) (room / replicas)));
   }
 
   /** Why {@link #turns} found no way. */

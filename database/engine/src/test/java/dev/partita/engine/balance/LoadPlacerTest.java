@@ -65,7 +65,8 @@ class LoadPlacerTest {
     }
     cluster.change(latest -> {
       List<NodeId> nodes = latest.members().stream().map(ClusterNode::id).toList();
-      NodeId leader = Collections.min(nodes, Comparator.comparing(node -> replicas(latest, node)));
+      NodeId leader =
+          Collections.min(nodes, Comparator.comparingLong(node -> replicas(latest, node)));
       Layout layout = new Layout(latest, nodes);
       int id = latest.lastGroup(1) + 1;
       layout.place(id, layout.votersFor(leader));

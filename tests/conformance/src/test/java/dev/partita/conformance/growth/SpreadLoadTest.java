@@ -86,8 +86,14 @@ class SpreadLoadTest {
         });
     int found = 0;
     for (int segment = 0; segment < 4; segment++) {
-      String scan = "{'TableName':'%s','Select':'COUNT','Segment':%d,'TotalSegments':4}";
-      found += operator.call("Scan", scan.formatted(table, segment)).required("Count").asInt();
+      found +=
+          operator
+              .call(
+                  "Scan",
+                  "{'TableName':'%s','Select':'COUNT','Segment':%d,'TotalSegments':4}"
+                      .formatted(table, segment))
+              .required("Count")
+              .asInt();
     }
     assertEquals(items, found);
   }
