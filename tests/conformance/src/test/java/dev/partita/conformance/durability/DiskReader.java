@@ -6,13 +6,13 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.change.ChangeCapture;
 import dev.partita.engine.group.ChangeListener;
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.group.ItemCursor;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.PartitionDescriptor;
 import dev.partita.engine.group.PartitionId;
-import dev.partita.engine.group.PartitionSchema;
 import dev.partita.engine.group.ReplicationGroup;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.StoredItem;
@@ -158,8 +158,8 @@ final class DiskReader implements AutoCloseable {
             new Capacities(Clock.SYSTEM, Capacities.Settings.OBSERVED));
     Map<PartitionId, Inspection.Table> found = new HashMap<>();
     for (PartitionDescriptor partition : group.partitions()) {
-      // The tables of these tests have streams; a partition without one belongs to an index.
-      if (!partition.schema().equals(PartitionSchema.PLAIN)) {
+      // The tables of these tests have streams; their indexes and the system table have none.
+      if (!partition.schema().changes().equals(ChangeCapture.NONE)) {
         found.put(partition.id(), read(group, partition));
       }
     }
