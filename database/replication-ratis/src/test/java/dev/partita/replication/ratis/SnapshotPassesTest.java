@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LogEntry;
+import dev.partita.storage.Snapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,6 +46,7 @@ class SnapshotPassesTest {
   @TempDir Path directory;
   private TestCluster cluster;
   private final Random random = new Random(39);
+  private final List<Snapshot> snapshots = new ArrayList<>();
   private int away;
   private int written;
 
@@ -58,6 +60,9 @@ class SnapshotPassesTest {
         new TestCluster(3, directory.resolve("nodes"), budget(SLOW), TestNode.ELECTION_MILLIS);
     away = (cluster.leaderIndex() + 1) % 3;
     cluster.stop(away);
+    // Without an older snapshot, RocksDB rewrites bottommost files once a comparison has read them.
+    snapshots.add(cluster.replica((away + 1) % 3).store().snapshot());
+    snapshots.add(cluster.replica((away + 2) % 3).store().snapshot());
     // Ascending keys: compactions move these files down without rewriting them.
     for (int file = 0; file < FILES; file++) {
       put("cold" + file, FILE_BYTES);
@@ -68,6 +73,7 @@ class SnapshotPassesTest {
 
   @AfterEach
   void close() {
+    snapshots.forEach(Snapshot::close);
     cluster.close();
   }
 
@@ -97,11 +103,15 @@ class SnapshotPassesTest {
 
   /** The complete copies of cold files below a directory of the replica. */
   private List<Path> coldFiles(String subdirectory) {
-    try (Stream<Path> files = Files.walk(cluster.directory(away).resolve(subdirectory))) {
-      return files.filter(file -> file.toFile().length() > FILE_BYTES).toList();
-    } catch (IOException | UncheckedIOException changing) {
-      return List.of();
+    Path root = cluster.directory(away).resolve(subdirectory);
+    while (Files.exists(root)) {
+      try (Stream<Path> files = Files.walk(root)) {
+        return files.filter(file -> file.toFile().length() > FILE_BYTES).toList();
+      } catch (IOException | UncheckedIOException _) {
+        // A file was deleted during the walk.
+      }
     }
+    return List.of();
   }
 
   /** Links to the first files that arrive, by which they can be recognized later. */
@@ -110,8 +120,8 @@ class SnapshotPassesTest {
     List<Path> found = new ArrayList<>();
     writeUntil(() -> {
       found.clear();
-      found.addAll(coldFiles("incoming"));
-      return found.size() > count;
+      found.addAll(coldFiles("incoming/3/files"));
+      return found.size() >= count;
     });
     found.sort(Comparator.comparingLong(file -> file.toFile().lastModified()));
     for (Path file : found.subList(0, count)) {
@@ -191,7 +201,8 @@ class SnapshotPassesTest {
     while (cluster.leaderIndex() == source) {
       cluster.leader().log.handOver(cluster.network.seenFrom(source).get(next)).join();
     }
-    cluster.start(away);
+    TestReplica back = cluster.start(away);
+    TestCluster.await(() -> back.replacements() > 0);
     awaitCaughtUp();
     assertTrue(isInStore(fetched.get(0)), "an intact file was fetched again");
     assertFalse(isInStore(fetched.get(1)), "a damaged file was installed");
