@@ -37,7 +37,7 @@ class TablesBenchmarkTest {
     }
     assertEquals(10, rows.get("outage: tables with nothing lost").get("full").number().intValue());
     assertTrue(rows.get("backup: store requests").get("small").number().intValue() > 0, json);
-    assertEquals(14, rows.size(), json);
+    assertEquals(15, rows.size(), json);
   }
 
   @Test
