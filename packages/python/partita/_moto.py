@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import functools
 import os
+import re
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
 from . import _redirect
+from ._order import Order
 from ._stacks import follow_stacks
 from ._states import States
 
@@ -25,7 +28,7 @@ def follow_moto(states: States) -> Iterator[None]:
         yield
     finally:
         _states = previous
-        _redirect.moto_account = None
+        _redirect.moto_account = _redirect.moto_observer = None
 
 
 @functools.lru_cache(maxsize=None)
@@ -36,6 +39,10 @@ def _patch() -> None:
     _redirect.patch("moto.core.models", "MockAWS", "reset", _reset, required=False)
     _redirect.patch("moto.moto_api._internal.models", "MotoAPIBackend", "reset", _reset, required=False)
     follow_stacks()
+
+
+def _version() -> tuple[int, ...]:
+    return tuple(int(number) for number in re.findall(r"\d+", sys.modules["moto"].__version__)[:3])
 
 
 def _has_one_service(mock: Any) -> bool:
@@ -69,9 +76,12 @@ def _start(original: Any, mock: Any, *arguments: Any, **named: Any) -> Any:
         result = original(mock, *arguments, **named)
     if _covers_dynamodb(mock):
         reset = arguments[0] if arguments else named.get("reset", True)
-        _states.begin_mock(reset and (_states.open_mocks == 0 or _has_one_service(mock)))
+        reset = reset and (_states.open_mocks == 0 or _has_one_service(mock))
+        _states.begin_mock(reset)
         _states.open_mocks += 1
         _redirect.moto_account = os.environ.get("MOTO_ACCOUNT_ID", "123456789012")
+        if reset or _redirect.moto_observer is None:
+            _redirect.moto_observer = Order(by_key=_version() >= (5, 0, 5)).observe
     return result
 
 

@@ -39,6 +39,8 @@ _edits: ContextVar[Sequence[Callable[[bytes], bytes]]] = ContextVar("partita_edi
 
 # While a mock of moto is active, the account that it has in ARNs.
 moto_account: str | None = None
+# Sees the operation and body of each request within a mock, and may return an edit of its response.
+moto_observer: Callable[[str, bytes], Callable[[bytes], bytes] | None] | None = None
 
 
 def _server(url: str) -> str:
@@ -135,7 +137,8 @@ def _redirect(request: Any) -> None:
     # The path selects the account. Without these, no later handler can pass on a real key.
     for name in "Authorization", "X-Amz-Security-Token":
         del request.headers[name]
-    own, edits = _route["account"], []
+    own = _route["account"]
+    edits: list[Callable[[bytes], bytes]] = []
     if (is_for_emulator or moto_account) and _header(request, "X-Amz-Target").endswith(".CreateTable"):
         edits.append(_as_active)
         if moto_account and isinstance(request.data, bytes):
@@ -144,6 +147,8 @@ def _redirect(request: Any) -> None:
         scope = re.search(r"/([a-z0-9-]+)/dynamodb/aws4_request", authorization)
         request.data = _with_arns(moto_account, _route["region"], own, request.data)
         edits.append(functools.partial(_with_arns, own, scope[1] if scope else _route["region"], moto_account))
+        edit = moto_observer and moto_observer(_header(request, "X-Amz-Target").rpartition(".")[2], request.data)
+        edits += [edit] if edit else []
     _edits.set(edits)
 
 

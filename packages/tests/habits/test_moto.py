@@ -9,7 +9,8 @@ from botocore.config import Config
 from botocore.exceptions import ClientError
 from shop import client, create, keys, put, tables
 
-mock_aws = getattr(moto, "mock_aws", None) or moto.mock_dynamodb
+VERSION = tuple(int(part) for part in moto.__version__.split(".")[:3])
+mock_aws = getattr(moto, "mock_aws", None) or (moto.mock_dynamodb if VERSION >= (3, 1) else moto.mock_dynamodb2)
 mock_s3 = getattr(moto, "mock_aws", None) or moto.mock_s3
 
 

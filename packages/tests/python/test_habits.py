@@ -25,4 +25,4 @@ def test_with_resets(tmp_path, decoy):
 
 
 def test_without_resets(tmp_path):
-    run(tmp_path, {}, ["test_moto.py", "test_in_order.py"], "partita_reset=false")
+    run(tmp_path, {}, ["test_moto.py", "test_moto_order.py", "test_in_order.py"], "partita_reset=false")
