@@ -1,6 +1,8 @@
 from __future__ import annotations
 
 import os
+import re
+from contextlib import suppress
 from urllib.parse import urlsplit
 
 from ._account import Account
@@ -45,6 +47,21 @@ def client_variables(account: Account, region: str) -> dict[str, str | None]:
         "NO_PROXY": no_proxy,
         "no_proxy": no_proxy,
     }
+
+
+def profile_names() -> list[str]:
+    """The default profile, and those in the files that `client_variables` hides."""
+    names = ["default"]
+    for variable, default, header in (
+        ("AWS_CONFIG_FILE", "~/.aws/config", r"""\[profile\s+["']?(.+?)["']?\s*\]"""),
+        ("AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials", r"\[(.+)\]"),
+    ):
+        path = os.path.expanduser(os.path.expandvars(os.environ.get(variable, default)))
+        if os.path.isfile(path):
+            # botocore finds no profile in an unreadable file either.
+            with suppress(OSError), open(path, encoding="utf-8", errors="replace") as lines:
+                names += (found[1] for line in lines if (found := re.match(header, line)))
+    return names
 
 
 def change(variables: dict[str, str | None]) -> dict[str, str | None]:

@@ -30,7 +30,7 @@ _AWS_HOST = re.compile(r"\.(amazonaws\.com(\.cn)?|api\.aws)$")
 # Attribute values have the name of their type, so this never matches the data of an item.
 _ARN = rb'("(?:TableName|[A-Za-z]*Arn)" ?: ?"arn:aws:dynamodb:)[a-z0-9-]+:%b:'
 
-# The worker's `endpoint`, `account` and `region`; empty outside the worker mode.
+# The worker's `endpoint`, `account`, `region` and `profiles`, one on each line; empty outside the worker mode.
 _route: dict[str, str] = {}
 # The servers and accounts that clients may address, the oldest first.
 _allowed: dict[str, None] = {}
@@ -72,10 +72,12 @@ def _export() -> None:
     os.environ[_VARIABLE] = json.dumps({"route": _route, "allowed": [*_allowed][-_INHERITED_MAX:]})
 
 
-def activate(endpoint: str, account: str, region: str) -> Callable[[], None]:
-    """Starts the redirection. Returns the function that restores the previous one, if any."""
+def activate(endpoint: str, account: str, region: str, profiles: Sequence[str]) -> Callable[[], None]:
+    """Starts the redirection; `profiles` names those that the variables hide. Returns the function
+    that restores the previous one, if any."""
     previous = dict(_route)
-    _route.update(endpoint=endpoint, account=account, region=region)
+    hidden = "\n".join([*previous.get("profiles", "").splitlines(), *profiles])
+    _route.update(endpoint=endpoint, account=account, region=region, profiles=hidden)
     _export()
     _install()
 
@@ -236,6 +238,26 @@ def _config_variable(original: Any, session: Any, logical_name: str, *more: Any,
     return _route["region"] if value is None and logical_name == "region" and _is_environment_cleared() else value
 
 
+def _has_hidden_profile(session: Any) -> bool:
+    """Whether the session names a profile of the developer. It then acts as if it named none."""
+    if not _route or session.get_config_variable("profile") not in _route["profiles"].splitlines():
+        return False
+    return all(session.get_config_variable(file) == os.devnull for file in ("config_file", "credentials_file"))
+
+
+def _scoped_config(original: Any, session: Any) -> Any:
+    return {} if _has_hidden_profile(session) else original(session)
+
+
+def _credentials(original: Any, session: Any) -> Any:
+    if _has_hidden_profile(session):
+        # botocore ignores the keys in the environment if the code names a profile.
+        providers = session.get_component("credential_provider").providers
+        if all(provider.METHOD != "env" for provider in providers):
+            providers.insert(0, sys.modules["botocore.credentials"].EnvProvider())
+    return original(session)
+
+
 def _listen(original: Any, server: Any) -> None:
     """A server that the suite itself runs is a deliberate fake, unless it is moto's."""
     original(server)
@@ -263,6 +285,8 @@ def _install() -> None:
     patch("botocore.parsers", "BaseJSONParser", "_parse_body_as_json", _parse_body)
     patch("botocore.credentials", "EnvProvider", "__init__", _key_provider)
     patch("botocore.session", "Session", "get_config_variable", _config_variable)
+    patch("botocore.session", "Session", "get_scoped_config", _scoped_config)
+    patch("botocore.session", "Session", "get_credentials", _credentials)
     patch("socketserver", "TCPServer", "server_activate", _listen)
     patch("subprocess", "Popen", "__init__", _start_process)
 

@@ -15,7 +15,7 @@ from typing import Any
 from ._account import Account, fork
 from ._admin import request
 from ._child import LAUNCHER, StartError
-from ._environment import change, client_variables
+from ._environment import change, client_variables, profile_names
 from ._moto import follow_moto
 from ._redirect import activate
 from ._server import start
@@ -174,8 +174,9 @@ def worker_account(settings: Settings, resets: bool) -> Iterator[WorkerAccount]:
         account = cleanup.enter_context(fork(endpoint, {}))
         arns = f":{settings.default_account}:table/", f":{account.id}:table/"
         own = {name: value.replace(*arns) for name, value in variables.items()}
+        profiles = profile_names()
         cleanup.callback(change, change({**own, **client_variables(account, settings.region)}))
-        cleanup.callback(activate(endpoint, account.id, settings.region))
+        cleanup.callback(activate(endpoint, account.id, settings.region, profiles))
         words = None
         if settings.template is not None and settings.triggers is not None:
             words = ["--template", settings.template, "--endpoint", endpoint, *settings.naming, *settings.triggers]

@@ -12,7 +12,7 @@ import botocore
 import partita as package
 import pytest
 from botocore.config import Config
-from botocore.exceptions import ClientError, NoCredentialsError
+from botocore.exceptions import ClientError, NoCredentialsError, ProfileNotFound
 from shop import create, keys, put, tables
 
 DECOY = os.environ["DECOY"]
@@ -51,6 +51,25 @@ def test_a_cleared_environment_has_neither_aws_nor_the_real_key(partita_worker):
         put("Orders", "a", session.client("dynamodb"))
         assert session.get_credentials().access_key == partita_worker.id
     assert keys("Orders") == {"a"}
+
+
+@pytest.mark.parametrize("name", ["default", "work", "single sign-on"])
+def test_a_profile_of_the_developer_has_the_key_of_the_worker(name, partita_worker, monkeypatch):
+    named = boto3.Session(profile_name=name)
+    monkeypatch.setenv("AWS_PROFILE", name)
+    for session in named, boto3.Session():
+        assert (session.get_credentials().access_key, session.region_name) == (partita_worker.id, "us-east-1")
+    assert "Orders" in tables(named.client("dynamodb"))
+
+
+def test_other_profiles_are_as_the_suite_expects(tmp_path, monkeypatch):
+    with pytest.raises(ProfileNotFound):
+        boto3.Session(profile_name="missing")
+    (tmp_path / "own").write_text("[work]\naws_access_key_id = OWN\naws_secret_access_key = own\n")
+    monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", str(tmp_path / "own"))
+    assert boto3.Session(profile_name="work").get_credentials().access_key == "OWN"
+    with pytest.raises(ProfileNotFound):
+        boto3.Session(profile_name="default")
 
 
 def test_a_handler_never_sees_the_key():

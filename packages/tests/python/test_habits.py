@@ -18,7 +18,9 @@ def run(tmp_path, variables, files, *settings):
 
 def test_with_resets(tmp_path, decoy):
     (tmp_path / ".aws").mkdir()
-    (tmp_path / ".aws/credentials").write_text("[default]\naws_access_key_id = REAL\naws_secret_access_key = real\n")
+    keys = "aws_access_key_id = REAL\naws_secret_access_key = real\n"
+    (tmp_path / ".aws/credentials").write_text(f"[default]\n{keys}[work]\n{keys}")
+    (tmp_path / ".aws/config").write_text('[profile "single sign-on"]\nregion = eu-west-1\n')
     files = "test_scopes.py", "test_clients.py", "test_moto.py"
     run(tmp_path, {"DECOY": f"http://localhost:{decoy.server_port}"}, files)
     assert decoy.calls == ["/allowed"]
