@@ -77,9 +77,11 @@ def _start(original: Any, mock: Any, *arguments: Any, **named: Any) -> Any:
     if _covers_dynamodb(mock):
         reset = arguments[0] if arguments else named.get("reset", True)
         reset = reset and (_states.open_mocks == 0 or _has_one_service(mock))
-        _states.begin_mock(reset)
+        # Before version 3, a decorated class has the data of a mock in its setUpClass.
+        _states.begin_mock(reset, is_kept=_version() < (3,))
         _states.open_mocks += 1
         _redirect.moto_account = os.environ.get("MOTO_ACCOUNT_ID", "123456789012")
+        _redirect.moto_version = _version()
         if reset or _redirect.moto_observer is None:
             _redirect.moto_observer = Order(by_key=_version() >= (5, 0, 5)).observe
     return result

@@ -39,6 +39,7 @@ _edits: ContextVar[Sequence[Callable[[bytes], bytes]]] = ContextVar("partita_edi
 
 # While a mock of moto is active, the account that it has in ARNs.
 moto_account: str | None = None
+moto_version: tuple[int, ...] = ()
 # Sees the operation and body of each request within a mock, and may return an edit of its response.
 moto_observer: Callable[[str, bytes], Callable[[bytes], bytes] | None] | None = None
 
@@ -168,8 +169,9 @@ def _with_valid_capacity(body: bytes) -> bytes:
     def has_units(owner: dict[str, Any]) -> bool:
         return all((owner.get(key) or {}).get(units) for units in ("ReadCapacityUnits", "WriteCapacityUnits"))
 
-    if table.get(key) is not None and not has_units(table):
-        del table[key]
+    may_omit = moto_version < (3, 0, 4) and table.get("BillingMode") != "PAY_PER_REQUEST"
+    if (table.get(key) is not None or may_omit) and not has_units(table):
+        table.pop(key, None)
         table["BillingMode"] = "PAY_PER_REQUEST"
     for index in indexes:
         if table.get("BillingMode") == "PAY_PER_REQUEST":

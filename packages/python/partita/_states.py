@@ -46,6 +46,9 @@ class States:
         # What moto's resets return to: data from outside its mocks is not theirs to remove.
         self._before_mock: str | None = None
         self.open_mocks = 0
+        # The state at the end of the last mock, if the next one may continue it, and when it was left.
+        self._after_mock: tuple[str, Mark] | None = None
+        self._mock_is_kept = False
 
     def begin_test(self) -> None:
         self._keep_imports()
@@ -113,18 +116,31 @@ class States:
                 later.is_mixed = True
         self._drop(ended)
 
-    def begin_mock(self, reset: bool) -> None:
+    def begin_mock(self, reset: bool, is_kept: bool) -> None:
+        """With `is_kept`, later mocks without a reset continue one that resets outside a test."""
         if self._before_mock is None:
             self._before_mock = self._fork()
+            if self._after_mock and not reset and not self._has_changed(self._after_mock[1]):
+                self._return_to(self._after_mock[0])
+            else:
+                self._mock_is_kept = False
+            self._drop_after_mock()
         elif reset:
             self.reset_mock()
+        self._mock_is_kept |= is_kept and reset and not self._resets and not self._in_test
 
     def reset_mock(self) -> None:
-        self._worker._restore(self._before_mock or self.saved)
+        self._mock_is_kept = False
+        self._drop_after_mock()
+        self._return_to(self._before_mock or self.saved)
+
+    def _return_to(self, state: str | None) -> None:
+        self._worker._restore(state)
         if self._in_test:
             self._worker._start_triggers()
 
     def close(self) -> None:
+        self._drop_after_mock()
         for state in self.saved, self._before_mock, *(layer.below for layer in self._layers):
             self._drop(state)
 
@@ -140,8 +156,15 @@ class States:
 
     def _discard_mock(self) -> None:
         if self._before_mock is not None and not self.open_mocks:
+            kept = self._fork() if self._mock_is_kept else None
             self._worker._restore(self._before_mock)
             self._drop_mock()
+            self._after_mock = (kept, self.mark()) if kept else None
+
+    def _drop_after_mock(self) -> None:
+        if self._after_mock:
+            self._drop(self._after_mock[0])
+        self._after_mock = None
 
     def _drop_mock(self) -> None:
         if not self.open_mocks:

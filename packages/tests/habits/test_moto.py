@@ -82,12 +82,21 @@ def test_only_a_mock_accepts_the_capacity_that_moto_accepts(table, index, units)
 
 @pytest.mark.filterwarnings("error:AWS would reject")
 def test_other_capacity_is_left_as_it_is():
-    for table in {}, {**ON_DEMAND, **FIVE}:
-        with mock_aws(), pytest.raises(ClientError, match="ValidationException"):
-            create_with_index(table, {})
+    with mock_aws(), pytest.raises(ClientError, match="ValidationException"):
+        create_with_index({**ON_DEMAND, **FIVE}, {})
     for table, index in (FIVE, FIVE), (ON_DEMAND, {}):
         with mock_aws():
             assert create_with_index(table, index)["TableName"] == "Indexed"
+
+
+@pytest.mark.parametrize("table", [{}, {"BillingMode": "PROVISIONED"}])
+def test_only_an_old_moto_accepts_a_table_without_capacity(table, monkeypatch):
+    monkeypatch.setattr(moto, "__version__", "3.0.4")
+    with mock_aws(), pytest.raises(ClientError, match="ValidationException"):
+        create_with_index(table, {})
+    monkeypatch.setattr(moto, "__version__", "3.0.3")
+    with mock_aws(), pytest.warns(UserWarning, match="AWS would reject .* table Indexed"):
+        assert create_with_index(table, {})["BillingModeSummary"]["BillingMode"] == "PAY_PER_REQUEST"
 
 
 @mock_aws

@@ -27,4 +27,5 @@ def test_with_resets(tmp_path, decoy):
 
 
 def test_without_resets(tmp_path):
-    run(tmp_path, {}, ["test_moto.py", "test_moto_order.py", "test_in_order.py"], "partita_reset=false")
+    files = "test_moto.py", "test_moto_order.py", "test_moto_before_3.py", "test_in_order.py"
+    run(tmp_path, {}, files, "partita_reset=false")
