@@ -2,22 +2,27 @@
 
 // Hooks in Node's network modules. They are below every SDK, whatever its version or bundler.
 
+const dns = require("dns");
 const http = require("http");
 const http2 = require("http2");
 const https = require("https");
 const net = require("net");
 const { URL, urlToHttpOptions } = require("url");
+const { deleteTablesOnClose, isDynalite, recordTable } = require("./dynalite.js");
 const { addressOf, addressOfUrl, isRefused, routing, setOwn, urlOf } = require("./routing.js");
 const { targetOfConnection, targetOfRequest } = require("./routing.js");
 
 /** @typedef {import("./routing.js").Target} Target */
 
+const { lookup: plainLookup } = dns;
 const { request: plainRequest } = http;
 const { connect: plainConnect } = net.Socket.prototype;
 const HOOKED = Symbol.for("partita.hooked");
 /** The path selects the account, so no key is sent on, not even to a proxy of `fetch`. */
 const DROPPED = /^(host|(proxy-)?authorization|x-amz-security-token)$/i;
 const REQUEST_LINE = /^POST \/ HTTP\/1\.1\r\n/;
+/** The limit of the SDK's own agent, on which suites rely when they send thousands of requests at once. */
+const CONNECTIONS_MAX = 50;
 
 /**
  * Replaces a function, and keeps its name and other properties.
@@ -73,10 +78,13 @@ const agents = new WeakMap();
 /** Its first connections wait for the account. @param {Target} target */
 function agentOf(target) {
   if (agents.has(target)) return agents.get(target);
-  const agent = new http.Agent({ keepAlive: true });
+  const agent = new http.Agent({ keepAlive: true, maxSockets: CONNECTIONS_MAX });
   const { ready } = routing;
-  wrap(agent, "createConnection", (connect, [options, done]) => {
-    ready.then(() => done(null, connect([options])), done);
+  // The agent counts only sockets that exist, so they wait in the look-up, which needs a name.
+  wrap(agent, "createConnection", (connect, [options]) => {
+    /** @type {(name: string, how: dns.LookupOptions, done: (...result: any[]) => void) => void} */
+    const lookup = (_, how, done) => void ready.then(() => plainLookup(options.host, how, done), done);
+    return connect([{ ...options, host: "localhost", lookup }]);
   });
   agents.set(target, agent);
   return agent;
@@ -107,7 +115,9 @@ function redirected(words, defaultPort) {
   const { method, signal, timeout } = options;
   const kept = Object.fromEntries(headers.filter(([name]) => !DROPPED.test(name)));
   const callback = words.find((word) => typeof word === "function");
-  return plainRequest(urlOf(target), { method, signal, timeout, headers: kept, agent: agentOf(target) }, callback);
+  const request = plainRequest(urlOf(target), { method, signal, timeout, headers: kept, agent: agentOf(target) }, callback);
+  recordTable(request, address, target);
+  return request;
 }
 
 /** @param {typeof globalThis} scope the globals of this thread, or of a sandbox */
@@ -144,9 +154,6 @@ function hookHttp2() {
   });
 }
 
-/** Partita replaces it like any other emulator, although the suite starts it. @param {net.Server} server */
-const isDynalite = (server) => Object.hasOwn(server, "close") && server.listeners("request")[0]?.name === "bound httpHandler";
-
 function hookSockets() {
   wrap(net.Socket.prototype, "connect", (connect, words, socket) => {
     // net.connect passes its arguments as one array.
@@ -164,8 +171,9 @@ function hookSockets() {
   wrap(net.Server.prototype, "listen", (listen, words, server) => {
     server.prependOnceListener("listening", () => {
       const bound = server.address();
-      if (!routing.target || !bound?.port || isDynalite(server)) return;
+      if (!routing.target || !bound?.port) return;
       const address = addressOf(bound.address, bound.port);
+      if (isDynalite(server)) return deleteTablesOnClose(server, address);
       setOwn(address, true);
       server.once("close", () => setOwn(address, false));
     });

@@ -27,8 +27,8 @@ function run(words, settings, variables) {
 }
 
 for (const [name, words, count] of [
-  ["Vitest", vitest, 31],
-  ["Jest beside another preset", jest, 30],
+  ["Vitest", vitest, 33],
+  ["Jest beside another preset", jest, 32],
 ]) {
   test(`${name} redirects every client, and keeps what set-ups write`, async () => {
     const output = await run([...words, "clients", "scopes"], {});

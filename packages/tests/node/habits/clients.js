@@ -1,6 +1,7 @@
 // Clients that would miss the worker's account. Each one can reach only the decoy, even without hooks.
 const assert = require("node:assert/strict");
 const { execFile, execSync } = require("node:child_process");
+const { subscribe, unsubscribe } = require("node:diagnostics_channel");
 const { once } = require("node:events");
 const http = require("node:http");
 const http2 = require("node:http2");
@@ -9,7 +10,7 @@ const net = require("node:net");
 const { promisify } = require("node:util");
 const { DynamoDB } = require("@aws-sdk/client-dynamodb");
 const { start, workerAccount } = require("partita");
-const { credentials, itemOf } = require("./tables.js");
+const { credentials, itemOf, schemaOf } = require("./tables.js");
 
 const { DECOY } = process.env;
 const { port } = new URL(DECOY);
@@ -65,6 +66,32 @@ module.exports = ({ test }) => {
   test("redirects Streams", async () => {
     const streams = { ...headers, "X-Amz-Target": "DynamoDBStreams_20120810.ListStreams" };
     assert.match(await (await fetch(DECOY, { ...post, headers: streams, body: "{}" })).text(), /"Streams"/);
+  });
+
+  test("opens no more connections than the SDK would", async () => {
+    const db = new DynamoDB({ endpoint: DECOY });
+    const sockets = new Set();
+    const count = ({ request }) => sockets.add(request.socket);
+    subscribe("http.client.response.finish", count);
+    await Promise.all(Array.from({ length: 70 }, () => db.listTables({})));
+    unsubscribe("http.client.response.finish", count);
+    assert.ok(sockets.size > 1 && sockets.size <= 50, `${sockets.size} connections`);
+  });
+
+  test("deletes the tables of a dynalite when that closes, and no others", async () => {
+    for (const isDeletedBySuite of [false, true, false]) {
+      const server = require("dynalite")();
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      const db = new DynamoDB({ endpoint: `http://localhost:${server.address().port}` });
+      try {
+        await db.createTable(schemaOf("Fresh"));
+        await assert.rejects(db.createTable(schemaOf("Global")), { name: "ResourceInUseException" });
+        if (isDeletedBySuite) await db.deleteTable({ TableName: "Fresh" });
+      } finally {
+        await new Promise((resolve) => server.close(resolve));
+      }
+      assert.equal((await direct.listTables({})).TableNames.join(), "Global");
+    }
   });
 
   test("refuses what it cannot redirect", async () => {
