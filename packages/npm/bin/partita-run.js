@@ -34,7 +34,7 @@ async function run() {
   const endpoint = await server.serve([...defaults, ...options]);
   // The default account, so that programs without the hook find the same data with any key.
   redirectClients({ endpoint, id }, region);
-  redirectTo({ endpoint, id, account: id, region, ports });
+  redirectTo({ endpoint, id, account: id, region, ports, wrapsNode: true });
   await runInForeground(command, () => server.stop());
 }
 

@@ -15,6 +15,7 @@ const { hookFetch, hookTransport, wrap } = require("./transport.js");
 /** The variable in which a child process inherits the target. */
 const TARGET = "SHARED_PARTITA_TARGET";
 const PRELOAD = `--require ${JSON.stringify(path.join(__dirname, "preload.js"))}`;
+const WRAPPED_NODE = path.join(__dirname, "path");
 
 let isHooked = false;
 
@@ -39,6 +40,11 @@ function forChild(given, target) {
   const env = { ...given, ...inherited(), [TARGET]: JSON.stringify(target) };
   if (!hasEndpoint(given, target)) setEndpoint(env, urlOf(target).href);
   if (!env.NODE_OPTIONS?.includes(PRELOAD)) env.NODE_OPTIONS = `${PRELOAD} ${env.NODE_OPTIONS ?? ""}`.trim();
+  if (target.wrapsNode && env.PATH) {
+    // In every child, because Yarn puts a `node` of its own in front.
+    env.PATH = [...new Set([WRAPPED_NODE, ...env.PATH.split(path.delimiter)])].join(path.delimiter);
+    env.SHARED_PARTITA_PRELOAD = PRELOAD;
+  }
   return env;
 }
 

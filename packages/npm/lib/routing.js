@@ -11,6 +11,7 @@ const { URL } = require("url");
  * @property {string} account the default account, whose id is a popular dummy key
  * @property {string} region for clients that have none
  * @property {number[]} ports of this machine, where the server replaces an emulator
+ * @property {boolean} [wrapsNode] whether scripts get a `node` that restores the hook
  */
 
 /** The variable in which workers and child processes inherit the servers of the suite. */

@@ -86,8 +86,9 @@ test("withPartita warns of settings that it replaces", (t) => {
 
 const partitaRun = path.join(directoryOf("partita"), "bin/partita-run.js");
 
-test("partita-run gives a set-up script and any runner one account", async () => {
-  const script = `node -e "require('./global-setup.js')()" && node --test --test-reporter=tap any-runner.js`;
+test("partita-run gives a set-up script and any runner one account, whatever their NODE_OPTIONS", async () => {
+  const runner = "NODE_OPTIONS=--no-warnings node --test --test-reporter=tap any-runner.js";
+  const script = `node -e "require('./global-setup.js')()" && ${runner}`;
   const words = [partitaRun, "--redirect", String(decoy.address().port), "--memory=256M", "--", "sh", "-c", script];
   // With this variable, the inner runner would take itself for a file of this one.
   assert.match(await run(words, {}, { NODE_TEST_CONTEXT: undefined }), /# pass 5\n# fail 0/);
@@ -99,7 +100,7 @@ test("with partita-run, a program without the hook shares the data at the server
   await once(free.listen(0, "127.0.0.1"), "listening");
   const { port } = free.address();
   await once(free.close(), "close");
-  const create = `NODE_OPTIONS= DECOY=http://127.0.0.1:${port} node -e "require('./tables.js').create('Script')"`;
+  const create = `NODE_OPTIONS= DECOY=http://127.0.0.1:${port} "${process.execPath}" -e "require('./tables.js').create('Script')"`;
   const script = `${create} && node -e "require('./tables.js').tables().then(console.log)"`;
   assert.match(await run([partitaRun, "--port", String(port), "--", "sh", "-c", script]), /^Script$/m);
   assert.deepEqual(received, []);
