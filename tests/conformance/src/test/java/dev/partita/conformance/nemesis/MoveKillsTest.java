@@ -74,6 +74,7 @@ class MoveKillsTest {
     Workloads workloads =
         new Workloads(operation -> {
           LockSupport.parkNanos(THINK_NANOS);
+          clients.yieldToStartingNodes();
           return clients.send(operation);
         });
     clients.expectFaults();
