@@ -24,6 +24,7 @@ class SlowStoreTest {
   private final AtomicInteger waiting = new AtomicInteger();
   private final CountDownLatch responses = new CountDownLatch(1);
   private volatile boolean isSlow;
+  private volatile boolean readsAreSlow;
   private volatile Semaphore gate;
   private final MemoryStore store =
       new MemoryStore() {
@@ -37,19 +38,31 @@ class SlowStoreTest {
             }
           }
           if (isSlow && key.startsWith("data/")) {
-            waiting.incrementAndGet();
-            try {
-              responses.await();
-            } catch (InterruptedException interrupted) {
-              throw new InterruptedIOException();
-            }
+            awaitResponse();
           }
           return super.put(key, content, length);
+        }
+
+        @Override
+        public byte[] read(String key, long offset, int length) throws IOException {
+          if (readsAreSlow && key.startsWith("data/")) {
+            awaitResponse();
+          }
+          return super.read(key, offset, length);
         }
       };
   @AutoClose private final MemoryBackups backups = new MemoryBackups(store, Pools.OWN);
 
   SlowStoreTest() throws Exception {}
+
+  private void awaitResponse() throws InterruptedIOException {
+    waiting.incrementAndGet();
+    try {
+      responses.await();
+    } catch (InterruptedException interrupted) {
+      throw new InterruptedIOException();
+    }
+  }
 
   @Test
   void aWrittenTableDeletesItsReplacedManifestsTogetherWhenTheWritesEnd() throws Exception {
@@ -86,15 +99,46 @@ class SlowStoreTest {
         "{'TableName':'%s','Item':{'p':{'S':'a'},'c':{'N':'%d'}}}".formatted(table, item));
   }
 
-  @Test
-  void theSmallUploadsOfManyTablesWaitForTheStoreTogether() throws Exception {
+  private List<String> createTables() throws Exception {
     List<String> ids = new ArrayList<>();
     for (int table = 0; table < TABLES; table++) {
       ids.add(backups.createWithRecovery("table" + table, 1));
     }
     await(() ->
         backups.service.archives().list(each -> each.timeline().isRestorable()).size() == TABLES);
+    return ids;
+  }
 
+  private void awaitRuns(int count) throws Exception {
+    Archives archives = backups.service.archives();
+    await(() -> archives.list(each -> each.timeline().changes().size() != count).isEmpty());
+  }
+
+  /** Otherwise they fall behind the uploads, which stop at 64 runs. */
+  @Test
+  void theSmallMergesOfManyTablesWaitForTheStoreTogether() throws Exception {
+    List<String> ids = createTables();
+    int runs = 8;
+    for (int run = 1; run <= runs; run++) {
+      readsAreSlow = run == runs;
+      for (int table = 0; table < TABLES; table++) {
+        put("table" + table, run);
+        backups.service.archiver().wake(ids.get(table));
+      }
+      awaitRuns(run);
+    }
+    await(() -> waiting.get() == TABLES);
+    responses.countDown();
+
+    awaitRuns(1);
+    for (String id : ids) {
+      assertEquals(runs, backups.service.archives().own(id).timeline().changes().getFirst().rows());
+    }
+  }
+
+  @Test
+  void theSmallUploadsOfManyTablesWaitForTheStoreTogether() throws Exception {
+    List<String> ids = createTables();
     isSlow = true;
     for (int table = 0; table < TABLES; table++) {
       put("table" + table, 1);

@@ -206,13 +206,16 @@ final class Maintenance implements Workers.Step {
       return false;
     }
     try (HeapBudget.Share heap = reserveHeap()) {
-      if (!runs.isEmpty()
-          && (merges.isEmpty()
-              || Run.totalBytes(runs) * OVERTAKING_RATIO
-                  < Run.totalBytes(merges.element().inputs()))) {
+      boolean starts =
+          !runs.isEmpty()
+              && (merges.isEmpty()
+                  || Run.totalBytes(runs) * OVERTAKING_RATIO
+                      < Run.totalBytes(merges.element().inputs()));
+      // Before the runs are opened, which takes a request for each.
+      heap.shrinkTo(Run.totalBytes(starts ? runs : merges.element().inputs()));
+      if (starts) {
         merges.push(new Merge(writer, runs));
       }
-      heap.shrinkTo(Run.totalBytes(merges.element().inputs()));
       if (merges.element().advance()) {
         heap.shrinkTo(0);
         discard(writer.files(), merges.pop().inputs());
