@@ -35,8 +35,8 @@ java_options="-XX:+UseCompactObjectHeaders -Xms32m -XX:+ExitOnOutOfMemoryError
 java_options="$java_options -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:MetaspaceSize=128m"
 # Netty records stack traces for one buffer in 128 to find leaks, which costs GetItem almost 2 % of its time.
 java_options="$java_options -Dio.netty.leakDetection.samplingInterval=8192"
-# The JDK keeps five idle connections to an object store, but archives send up to 96 requests at once.
-java_options="$java_options -Dhttp.maxConnections=96"
+# The JDK keeps five idle connections to an object store, but archives send up to 176 requests at once.
+java_options="$java_options -Dhttp.maxConnections=176"
 
 # The cache of loaded classes and their profiles fits only one build of the JDK and of the jars. Both are
 # part of the file name, because Java 25.0.3 runs the cached classes even if the jars have changed.

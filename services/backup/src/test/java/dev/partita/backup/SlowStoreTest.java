@@ -18,8 +18,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class SlowStoreTest {
-  /** 500 tables with three requests of 100 ms need 30 at once, to finish within a round of 5 s. */
-  private static final int TABLES = 40;
+  /** In a busy cluster, an upload takes up to a second. 500 tables must finish within 5 s. */
+  private static final int UPLOADS = 100;
+
+  /** 500 written tables need 14 merges a second, each with 12 requests of 100 ms. */
+  private static final int MERGES = 20;
 
   private final AtomicInteger waiting = new AtomicInteger();
   private final CountDownLatch responses = new CountDownLatch(1);
@@ -99,13 +102,13 @@ class SlowStoreTest {
         "{'TableName':'%s','Item':{'p':{'S':'a'},'c':{'N':'%d'}}}".formatted(table, item));
   }
 
-  private List<String> createTables() throws Exception {
+  private List<String> createTables(int count) throws Exception {
     List<String> ids = new ArrayList<>();
-    for (int table = 0; table < TABLES; table++) {
+    for (int table = 0; table < count; table++) {
       ids.add(backups.createWithRecovery("table" + table, 1));
     }
     await(() ->
-        backups.service.archives().list(each -> each.timeline().isRestorable()).size() == TABLES);
+        backups.service.archives().list(each -> each.timeline().isRestorable()).size() == count);
     return ids;
   }
 
@@ -117,17 +120,17 @@ class SlowStoreTest {
   /** Otherwise they fall behind the uploads, which stop at 64 runs. */
   @Test
   void theSmallMergesOfManyTablesWaitForTheStoreTogether() throws Exception {
-    List<String> ids = createTables();
+    List<String> ids = createTables(MERGES);
     int runs = 8;
     for (int run = 1; run <= runs; run++) {
       readsAreSlow = run == runs;
-      for (int table = 0; table < TABLES; table++) {
+      for (int table = 0; table < MERGES; table++) {
         put("table" + table, run);
         backups.service.archiver().wake(ids.get(table));
       }
       awaitRuns(run);
     }
-    await(() -> waiting.get() == TABLES);
+    await(() -> waiting.get() == MERGES);
     responses.countDown();
 
     awaitRuns(1);
@@ -138,13 +141,13 @@ class SlowStoreTest {
 
   @Test
   void theSmallUploadsOfManyTablesWaitForTheStoreTogether() throws Exception {
-    List<String> ids = createTables();
+    List<String> ids = createTables(UPLOADS);
     isSlow = true;
-    for (int table = 0; table < TABLES; table++) {
+    for (int table = 0; table < UPLOADS; table++) {
       put("table" + table, 1);
       backups.service.archiver().wake(ids.get(table));
     }
-    await(() -> waiting.get() == TABLES);
+    await(() -> waiting.get() == UPLOADS);
     responses.countDown();
 
     await(() ->

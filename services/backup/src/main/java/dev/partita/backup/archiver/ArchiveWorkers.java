@@ -27,8 +27,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the followers and the maintenance of the archives whose tables this node owns. */
 public final class ArchiveWorkers implements AutoCloseable {
-  /** An upload takes two requests. At 100 ms each, these threads serve 1,000 tables in a round. */
-  private static final int REMOTE_THREADS_MAX = 48;
+  /**
+   * An upload waits for two requests and three log entries. At half a second each, these threads
+   * serve 1,250 tables in a round.
+   */
+  private static final int UPLOAD_THREADS_MAX = 128;
+
+  /** A table needs one merge for seven uploads, and a merge takes twelve requests. */
+  private static final int MAINTENANCE_THREADS_MAX = 48;
 
   private record Claim(ArchiveWriter writer, TableOwnership ownership) {}
 
@@ -77,9 +83,14 @@ public final class ArchiveWorkers implements AutoCloseable {
     this.idle =
         new IdleArchives(
             this, new Workers("archive-idle", IdleArchives.THREADS, lifetime, pools), owners);
-    Pools wide = parts.archives.isLocal() ? pools : pools.widened(REMOTE_THREADS_MAX);
-    this.followers = new Workers("archive", threads, lifetime, wide);
-    this.maintenance = new Workers("archive-maintenance", threads, lifetime, wide);
+    this.followers = new Workers("archive", threads, lifetime, widened(pools, UPLOAD_THREADS_MAX));
+    this.maintenance =
+        new Workers(
+            "archive-maintenance", threads, lifetime, widened(pools, MAINTENANCE_THREADS_MAX));
+  }
+
+  private Pools widened(Pools pools, int threadsMax) {
+    return parts.archives.isLocal() ? pools : pools.widened(threadsMax);
   }
 
   /** Follows the subscriptions of a table that are not followed yet. Does not block. */
