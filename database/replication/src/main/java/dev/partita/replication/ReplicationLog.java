@@ -100,6 +100,12 @@ public interface ReplicationLog extends AutoCloseable {
     return 0;
   }
 
+  /** With this, a writer that has concurrent callers waits for the rounds of other groups. */
+  @Internal
+  default RoundTurn roundTurn() {
+    return RoundTurn.UNLIMITED;
+  }
+
   /**
    * Finds out whether an entry with an {@linkplain AppendOutcome.Unknown unknown} outcome was
    * applied, if the log does not do so by itself. Once that is certain, the log reports a new

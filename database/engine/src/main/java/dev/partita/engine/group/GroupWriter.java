@@ -12,6 +12,7 @@ import dev.partita.replication.BatchId;
 import dev.partita.replication.FatalErrorHandler;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.ReplicationLog;
+import dev.partita.replication.RoundTurn;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.WriteSet;
@@ -55,6 +56,7 @@ final class GroupWriter {
   private final ReplicationLog log;
   private final Pipeline<Batch> pipeline;
   private final Pacer pacer;
+  private final RoundTurn turn;
   private final Leadership leadership;
   private final BatchEvaluator evaluator;
   private final HybridLogicalClock clock;
@@ -109,6 +111,7 @@ final class GroupWriter {
     this.log = parts.log();
     this.pipeline = new Pipeline<>(log);
     this.pacer = new Pacer(log);
+    this.turn = log.roundTurn();
     this.leadership = leadership;
     this.clock = new HybridLogicalClock(parts.clock(), log.position().hybridTime());
     this.systemClock = parts.clock();
@@ -244,6 +247,7 @@ final class GroupWriter {
 
   /** Lets the next batch fill, unless commands are left over from the last. */
   private void pace() {
+    turn.end();
     boolean mayWait = pending.isEmpty() && !queue.isBacklogged();
     if (mayWait && pipeline.size() > 0) {
       pipeline.awaitEmpty(pacer.delayNanos(systemClock.monotonicNanos()));
@@ -251,6 +255,9 @@ final class GroupWriter {
     Pacer.Gathering gathering = pacer.takeGathering(systemClock.monotonicNanos());
     if (mayWait && gathering != null) {
       queue.await(Math.min(gathering.callers(), BATCH_COMMANDS_MAX), gathering.nanos());
+    }
+    if (mayWait && !queue.isEmpty() && pacer.takesTurns(systemClock.monotonicNanos())) {
+      turn.await();
     }
   }
 
@@ -350,6 +357,9 @@ final class GroupWriter {
       long nowNanos = systemClock.monotonicNanos();
       long roundNanos = nowNanos - startedNanos;
       boolean isApplied = outcome instanceof AppendOutcome.Applied;
+      if (!queue.isEmpty()) {
+        pacer.sawConcurrentCaller(nowNanos);
+      }
       if (pipeline.size() == 1) {
         pacer.drained(batch.answers().size() + queue.size(), roundNanos, nowNanos);
       }

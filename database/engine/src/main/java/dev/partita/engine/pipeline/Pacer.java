@@ -19,11 +19,17 @@ public final class Pacer {
   /** With fewer concurrent callers, a larger batch saves too little to justify a delay. */
   private static final int GATHERED_CALLERS_MIN = 3;
 
+  /** How long a group is assumed to have concurrent callers after it has seen one. */
+  private static final long CONCURRENT_NANOS = 1_000_000_000;
+
   private final ReplicationLog log;
   private final AtomicReference<@Nullable Gathering> gathering = new AtomicReference<>();
 
   /** The moving average of the time from an append to its outcome. */
   private volatile long averageRoundNanos;
+
+  private volatile long concurrentAtNanos;
+  private volatile boolean wasConcurrent;
 
   /** Used by the writer only. */
   private long startedAtNanos;
@@ -39,6 +45,20 @@ public final class Pacer {
   public boolean overlaps() {
     long network = log.networkNanos();
     return network > 0 && averageRoundNanos <= ROUND_TO_NETWORK_MAX * network;
+  }
+
+  /** Notes that a command has arrived during a round. */
+  public void sawConcurrentCaller(long nowNanos) {
+    concurrentAtNanos = nowNanos;
+    wasConcurrent = true;
+  }
+
+  /**
+   * Whether waiting for the rounds of other groups can enlarge a batch at little cost. Entries that
+   * overlap mostly wait for the network.
+   */
+  public boolean takesTurns(long nowNanos) {
+    return wasConcurrent && nowNanos - concurrentAtNanos < CONCURRENT_NANOS && !overlaps();
   }
 
   /** Notes when the evaluation of the latest entry began. */

@@ -6,6 +6,7 @@ import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
+import dev.partita.replication.RoundTurn;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ public final class MemoryLog implements ReplicationLog {
   private Runnable applied = () -> {};
   private long millisBehind;
   private long gatheringNanos;
+  Runnable awaitedTurn = () -> {};
+  boolean hasTurn;
   private int entries;
   private final AtomicReference<@Nullable Runnable> beforeLeaseCheck = new AtomicReference<>();
   private int lastEntryBytes;
@@ -175,6 +178,22 @@ public final class MemoryLog implements ReplicationLog {
   /** From now on writers with many clients should wait for so long between entries. */
   public void gather(Duration time) {
     gatheringNanos = time.toNanos();
+  }
+
+  @Override
+  public RoundTurn roundTurn() {
+    return new RoundTurn() {
+      @Override
+      public void await() {
+        awaitedTurn.run();
+        hasTurn = true;
+      }
+
+      @Override
+      public void end() {
+        hasTurn = false;
+      }
+    };
   }
 
   @Override

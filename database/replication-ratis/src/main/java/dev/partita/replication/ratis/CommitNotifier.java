@@ -16,16 +16,21 @@ final class CommitNotifier {
   /** Commits that are closer than this are a stream, whose next entry is waited for this long. */
   private static final long STREAM_MILLIS = 25;
 
+  /** The same for a group whose rounds wait for those of other groups. */
+  private static final long TURN_MILLIS = 100;
+
   private static final long RETRY_MILLIS_MAX = 16;
   private static final long GIVE_UP_MILLIS = 500;
 
   private final NodeParts node;
   private final Leadership leadership;
+  private final RoundLimit.Turn turn;
   private final AtomicBoolean isScheduled = new AtomicBoolean();
   private volatile long committedAtNanos;
   private volatile long delayMillis = IDLE_MILLIS;
 
-  CommitNotifier(NodeParts node, Leadership leadership) {
+  CommitNotifier(NodeParts node, Leadership leadership, RoundLimit.Turn turn) {
+    this.turn = turn;
     this.node = node;
     this.leadership = leadership;
   }
@@ -33,7 +38,8 @@ final class CommitNotifier {
   /** This replica has applied an entry as the leader. */
   void committed() {
     long now = node.clock().monotonicNanos();
-    delayMillis = now - committedAtNanos < STREAM_MILLIS * 1_000_000 ? STREAM_MILLIS : IDLE_MILLIS;
+    boolean isStream = now - committedAtNanos < STREAM_MILLIS * 1_000_000;
+    delayMillis = turn.isContended() ? TURN_MILLIS : isStream ? STREAM_MILLIS : IDLE_MILLIS;
     committedAtNanos = now;
     schedule(delayMillis);
   }

@@ -39,6 +39,8 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
   private final EntryPipeline entries;
   private final ReplicaRecord record;
   private final LeaderWatch leaderWatch;
+  private final CommitNotifier commits;
+  private final Freshness freshness;
 
   /** Of the last configuration that was applied. */
   private volatile long configurationTerm;
@@ -48,7 +50,11 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
       Replica replica,
       EntryPipeline entries,
       ReplicaRecord record,
-      LeaderWatch leaderWatch) {
+      LeaderWatch leaderWatch,
+      CommitNotifier commits,
+      Freshness freshness) {
+    this.commits = commits;
+    this.freshness = freshness;
     this.leaderWatch = leaderWatch;
     this.entries = entries;
     this.record = record;
@@ -115,7 +121,7 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
     LogEntryProto entry = transaction.getLogEntry();
     update(() -> record.commit(entry.getIndex()));
     entries.apply(TermIndex.valueOf(entry), entry.getStateMachineLogEntry().getLogData());
-    log.applied();
+    applied();
     return DONE;
   }
 
@@ -123,7 +129,16 @@ final class GroupStateMachine extends BaseStateMachine implements LeaderKnowledg
   public void notifyTermIndexUpdated(long term, long index) {
     update(() -> record.commit(index));
     entries.applyNothing(TermIndex.valueOf(term, index));
-    log.applied();
+    applied();
+  }
+
+  private void applied() {
+    RaftMember member = log.leadership().member();
+    if (member != null && member.leads()) {
+      commits.committed();
+    } else {
+      freshness.applied(replica.applied());
+    }
   }
 
   @Override

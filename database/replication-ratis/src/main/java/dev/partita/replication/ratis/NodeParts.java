@@ -26,6 +26,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  * @param parameters the certificates
  * @param copySlots how many stores are copied at once
  * @param comparisonTurns of the scheduled comparisons that this node coordinates
+ * @param rounds limits the concurrent rounds of the groups that this node leads
  * @param scheduler runs steps that never wait for long
  * @param background runs what waits for the disk briefly
  * @param flushing runs what waits for the flush of a store, which can take minutes in a stall
@@ -44,6 +45,7 @@ record NodeParts(
     Semaphore copySlots,
     ComparisonTurns comparisonTurns,
     CheckPace checkPace,
+    RoundLimit rounds,
     DiskSpace diskSpace,
     FullDisks fullDisks,
     Clock clock,

@@ -6,6 +6,7 @@ import dev.partita.replication.LeadershipListener;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ReplicationLog;
+import dev.partita.replication.RoundTurn;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.lifecycle.ReplicaEvent.Step;
 import dev.partita.replication.ratis.lifecycle.ReplicaLifeCycle;
@@ -60,6 +61,7 @@ public final class RatisLog implements ReplicationLog {
   private final FollowerWatch followerWatch;
   private final LeaderWatch leaderWatch;
   private final SpaceWatch spaceWatch;
+  private final RoundLimit.Turn turn;
   private final CommitNotifier commits;
   private final StoreCopies copies;
   private final LogUpkeep upkeep;
@@ -97,7 +99,8 @@ public final class RatisLog implements ReplicationLog {
     this.followerWatch = new FollowerWatch(node, groupId, replica, seat, this, freshness);
     this.leaderWatch = new LeaderWatch(node, this, freshness);
     this.spaceWatch = new SpaceWatch(node, this);
-    this.commits = new CommitNotifier(node, leadership);
+    this.turn = node.rounds().newTurn();
+    this.commits = new CommitNotifier(node, leadership, turn);
   }
 
   /** Starts the replica and replays its committed entries, or fences it. */
@@ -178,6 +181,12 @@ public final class RatisLog implements ReplicationLog {
     return GATHERING_NANOS;
   }
 
+  @Internal
+  @Override
+  public RoundTurn roundTurn() {
+    return turn;
+  }
+
   @Override
   public boolean isShortOfSpace() {
     return node.diskSpace().isLow() || spaceWatch.isQuorumShort();
@@ -212,17 +221,8 @@ public final class RatisLog implements ReplicationLog {
 
   /** Creates the callbacks for one run of the group in Ratis. */
   GroupStateMachine newStateMachine() {
-    return new GroupStateMachine(this, replica, entries, seat.record(), leaderWatch);
-  }
-
-  /** Ratis has applied a message. */
-  void applied() {
-    RaftMember member = leadership.member();
-    if (member != null && member.leads()) {
-      commits.committed();
-    } else {
-      freshness.applied(replica.applied());
-    }
+    return new GroupStateMachine(
+        this, replica, entries, seat.record(), leaderWatch, commits, freshness);
   }
 
   /** Ratis begins with the group. */

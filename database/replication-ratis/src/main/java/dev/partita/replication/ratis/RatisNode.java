@@ -125,6 +125,8 @@ public final class RatisNode implements AutoCloseable {
             new Semaphore(COPIES_MAX),
             new ComparisonTurns(),
             new CheckPace(Runtime.getRuntime().availableProcessors()),
+            new RoundLimit(
+                Runtime.getRuntime().availableProcessors(), pressure::isHigh, Clock.SYSTEM),
             diskSpace,
             new FullDisks(settings.self(), diskSpace, peers),
             clock,
