@@ -30,7 +30,7 @@ final class DirectAppends implements DirectLink {
   private static final int REPLY_BYTES_MAX = 1 << 10;
   private static final byte[] DECLINED = {};
 
-  /** The most that pacing delays a commit, if the follower that was faster stalls. */
+  /** Pacing delays a commit by two of these at most, if the follower that was faster stalls. */
   private static final long PAUSE_MILLIS = 10;
 
   private final AppendChannel channel;

@@ -3,7 +3,6 @@ package dev.partita.replication.ratis.transport;
 import dev.partita.base.retry.Backoff;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -75,7 +74,7 @@ final class DirectAppender extends OnDemandAppender {
   /** Whether the last reply was not needed while processors were scarce. */
   private volatile boolean isPaced;
 
-  private final AtomicBoolean isPausing = new AtomicBoolean();
+  private final FollowerPause pause;
   private volatile boolean hasFailed;
   private final AtomicInteger failures = new AtomicInteger();
 
@@ -88,6 +87,7 @@ final class DirectAppender extends OnDemandAppender {
       RaftServer.Division division, LeaderState leader, FollowerInfo follower, DirectLink link) {
     super(division, leader, follower);
     this.link = link;
+    this.pause = new FollowerPause(link::afterPause, this::indexes, this::notifyLogAppender);
   }
 
   boolean wasLastResponseDirect() {
@@ -164,7 +164,7 @@ final class DirectAppender extends OnDemandAppender {
       return isAnswered;
     }
     // A heartbeat that is due goes first.
-    return !isPausing.get()
+    return !pause.isActive()
         && getHeartbeatWaitTimeMs() > 0
         && (isAnswered
             ? super.hasAppendEntries()
@@ -264,8 +264,8 @@ final class DirectAppender extends OnDemandAppender {
     boolean hasAdvanced = follower.updateMatchIndex(reply.getMatchIndex());
     follower.updateNextIndex(reply.getMatchIndex() + 1);
     failures.set(0);
-    if (isPaced && isPausing.compareAndSet(false, true)) {
-      link.afterPause(this::resume);
+    if (isPaced) {
+      pause.start();
     }
     outstanding.decrementAndGet();
     if (hasAdvanced) {
@@ -286,8 +286,10 @@ final class DirectAppender extends OnDemandAppender {
     return ReplicationProgress.isQuorum(getServer(), ahead);
   }
 
-  private void resume() {
-    isPausing.set(false);
-    notifyLogAppender();
+  private FollowerPause.Indexes indexes() {
+    return new FollowerPause.Indexes(
+        getRaftLog().getNextIndex() - 1,
+        getRaftLog().getLastCommittedIndex(),
+        getFollower().getMatchIndex());
   }
 }

@@ -20,7 +20,7 @@ public interface DirectLink {
   /** Whether processor time is scarce, so that followers outside the quorum should be paced. */
   boolean isUnderPressure();
 
-  /** Runs a step that does not block after the pause of a paced follower. */
+  /** Runs a step that does not block after one interval of a paced follower's pause. */
   void afterPause(Runnable step);
 
   /**
