@@ -53,6 +53,9 @@ public final class RatisNode implements AutoCloseable {
   /** What takes more time is done in one tick of so many. */
   private static final int TICKS_OF_CARE = 5;
 
+  /** The system counts processor time in steps of 10 ms, so one tick would be too short. */
+  private static final int TICKS_OF_PRESSURE = 2;
+
   private static final Logger LOGGER = LoggerFactory.getLogger(RatisNode.class);
   private static final long SCRUB_POLL_MILLIS = 1_000;
 
@@ -424,6 +427,8 @@ public final class RatisNode implements AutoCloseable {
           addresses.reconnect();
         }
         addresses.tick();
+      }
+      if (ticks % TICKS_OF_PRESSURE == 0) {
         pressure.sample();
       }
     } catch (RuntimeException defect) {
