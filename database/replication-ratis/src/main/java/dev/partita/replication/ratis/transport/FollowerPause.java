@@ -12,7 +12,7 @@ final class FollowerPause {
   static final int INTERVALS_MAX = 5;
 
   /** More entries in one request save little. */
-  static final int ENTRIES_ENOUGH = 8;
+  static final int ENTRIES_ENOUGH = 4;
 
   private final Consumer<Runnable> afterInterval;
   private final Supplier<Indexes> indexes;

@@ -32,7 +32,7 @@ class FollowerPauseTest {
 
   @Test
   void aPauseBesideSlowRoundsEndsAtItsLimit() {
-    assertEquals(FollowerPause.INTERVALS_MAX, length(time -> new Indexes(time, time - 1, 0)));
+    assertEquals(FollowerPause.INTERVALS_MAX, length(time -> new Indexes(time / 2, time / 2, 0)));
   }
 
   @Test
