@@ -16,8 +16,11 @@ final class CommitNotifier {
   /** Commits that are closer than this are a stream, whose next entry is waited for this long. */
   private static final long STREAM_MILLIS = 25;
 
-  /** The same for a group whose rounds wait for those of other groups. */
-  private static final long TURN_MILLIS = 100;
+  /**
+   * The same for a group whose rounds wait for those of other groups. It must stay well below the
+   * 100 ms for which a follower sends reads to the leader after a write.
+   */
+  private static final long TURN_MILLIS = 60;
 
   private static final long RETRY_MILLIS_MAX = 16;
   private static final long GIVE_UP_MILLIS = 500;
