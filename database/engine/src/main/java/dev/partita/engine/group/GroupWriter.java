@@ -256,7 +256,10 @@ final class GroupWriter {
     if (mayWait && gathering != null) {
       queue.await(Math.min(gathering.callers(), BATCH_COMMANDS_MAX), gathering.nanos());
     }
-    if (mayWait && !queue.isEmpty() && pacer.takesTurns(systemClock.monotonicNanos())) {
+    if (mayWait
+        && !queue.isEmpty()
+        && !leadership.isOver()
+        && pacer.takesTurns(systemClock.monotonicNanos())) {
       turn.await();
     }
   }

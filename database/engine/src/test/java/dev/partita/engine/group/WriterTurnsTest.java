@@ -83,6 +83,16 @@ class WriterTurnsTest {
   }
 
   @Test
+  void aDeposedWriterRedirectsWithoutATurn() {
+    completeRound(1);
+    log.awaitedTurn = () -> fail("waited");
+    log.follow("other");
+    run();
+    assertEquals(4, outcomes.size());
+    assertEquals(new Outcome.NotLeader("other"), outcomes.getLast());
+  }
+
+  @Test
   void aCallerWaitsForNoTurnOnceTheOthersHaveLeft() {
     completeRound(1);
     log.flow();
