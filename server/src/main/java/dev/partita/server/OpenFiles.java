@@ -18,8 +18,11 @@ import java.util.regex.Pattern;
 record OpenFiles(long max) {
   static final int CONNECTIONS_MAX = 20_000;
 
-  /** For the program itself, logs, files that are being written, and connections being refused. */
-  private static final int OTHER_FILES = 448;
+  /**
+   * For the program itself, logs, files that are being written, connections being refused, and up
+   * to 176 connections to the object store.
+   */
+  private static final int OTHER_FILES = 528;
 
   /** Below this number of remaining files, data files get a third of them. */
   private static final int DATA_FILES_SCARCE = 4_096;

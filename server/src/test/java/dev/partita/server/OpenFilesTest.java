@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OpenFilesTest {
 
   @ParameterizedTest
-  @CsvSource({"1024, 384, 192", "4096, 2432, 1216", "10240, 6528, 3264", "65536, 20000, 45088"})
+  @CsvSource({"1024, 331, 165", "4096, 2379, 1189", "10240, 6475, 3237", "65536, 20000, 45008"})
   void connectionsAndDataFilesShareWhatMayBeOpen(long max, int connections, int dataFiles) {
     OpenFiles files = new OpenFiles(max);
     assertEquals(connections, files.connections());
