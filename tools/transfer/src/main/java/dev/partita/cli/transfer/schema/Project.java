@@ -273,14 +273,11 @@ public final class Project {
     return resources.stream().map(Resource::path).toList();
   }
 
-  /** The absolute paths of the templates, and of the files that they nest or include. */
+  /** The absolute paths of the templates, their samconfig, and what they nest or include. */
   public Set<Path> files() {
     Set<Path> files = new HashSet<>(nestedFiles);
     includes.forEach(included -> files.addAll(included.paths()));
-    stacks().stream()
-        .map(stack -> stack.origin().file())
-        .filter(Objects::nonNull)
-        .forEach(files::add);
+    stacks().stream().flatMap(Stack::files).forEach(files::add);
     return files;
   }
 

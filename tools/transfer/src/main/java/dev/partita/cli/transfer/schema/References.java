@@ -410,6 +410,9 @@ final class References {
       value = stack.name();
     }
     JsonTree declared = new JsonTree(section("Parameters"));
+    if (value == null && declared.get(name).isThere()) {
+      value = stack.overridden(name);
+    }
     if (value == null) {
       value = resolve(find(declared, List.of(name, "Default"))).value();
     }

@@ -25,6 +25,7 @@ final class Stack {
   private final References references;
   private final Map<String, Resource> resources = new LinkedHashMap<>();
   private final Map<String, Stack> children = new LinkedHashMap<>();
+  private final @Nullable SamConfig config;
   private @Nullable String configuredName;
 
   /**
@@ -52,6 +53,10 @@ final class Stack {
     this.template = template;
     this.origin = origin;
     this.references = new References(template, this, project, project.includedBy(origin.file));
+    boolean isForSam =
+        origin.parent == null && origin.assets == null && !template.get("service").isThere();
+    this.config =
+        isForSam && origin.file != null ? SamConfig.beside(origin.file, project::warn) : null;
   }
 
   /** Lists the resources, and reads the nested stacks whose templates are on disk. */
@@ -112,7 +117,7 @@ final class Stack {
       return above instanceof String name ? name + "-" + parent.id() : above;
     }
     if (configuredName == null) {
-      configuredName = origin.file == null ? null : SamConfig.stackName(origin.file);
+      configuredName = config == null ? null : config.stackName();
     }
     if (configuredName == null) {
       configuredName = DEFAULT_NAME;
@@ -122,6 +127,17 @@ final class Stack {
               + ", because neither samconfig.toml nor --parameter AWS::StackName=NAME names it");
     }
     return configuredName;
+  }
+
+  /** The value that the SAM CLI's configuration gives a parameter; null if it gives none. */
+  @Nullable Object overridden(String parameter) {
+    return config == null ? null : config.override(parameter);
+  }
+
+  /** The template and the SAM CLI's configuration, as far as they are on disk. */
+  Stream<Path> files() {
+    return Stream.concat(
+        Stream.ofNullable(origin.file), Stream.ofNullable(config).map(SamConfig::file));
   }
 
   private @Nullable Path nestedFile(Resource nested) throws IOException {

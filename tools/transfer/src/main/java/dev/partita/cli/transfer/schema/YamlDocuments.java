@@ -41,6 +41,7 @@ final class YamlDocuments {
   private boolean isTyped;
 
   private boolean isServerless;
+  private boolean isConfiguration;
 
   private YamlDocuments(LongConsumer reserve) {
     this.reserve = reserve;
@@ -53,19 +54,33 @@ final class YamlDocuments {
    */
   static List<JsonTree> parse(String text, boolean isIncluded, LongConsumer reserve)
       throws IOException {
+    return new YamlDocuments(reserve).documents(text, isIncluded);
+  }
+
+  /** Parses the SAM CLI's configuration, whose typed scalars become {@link BareScalar}s. */
+  static JsonTree parseConfiguration(String text) throws IOException {
+    YamlDocuments converter = new YamlDocuments(_ -> {});
+    converter.isConfiguration = true;
+    List<JsonTree> documents = converter.documents(text, /* isIncluded= */ false);
+    if (documents.size() > 1) {
+      throw new IOException("there is more than one YAML document");
+    }
+    return documents.isEmpty() ? new JsonTree(null) : documents.getFirst();
+  }
+
+  private List<JsonTree> documents(String text, boolean isIncluded) throws IOException {
     LoaderOptions options = new LoaderOptions();
     options.setMaxAliasesForCollections(NODES_MAX);
     options.setNestingDepthLimit(DEPTH_MAX);
-    YamlDocuments converter = new YamlDocuments(reserve);
     List<JsonTree> documents = new ArrayList<>();
     try {
       for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
-        converter.isServerless =
+        isServerless =
             isIncluded
                 || (document instanceof MappingNode root
                     && root.getValue().stream()
                         .anyMatch(one -> key(one).matches("service|resources")));
-        documents.add(new JsonTree(converter.value(document, 0)));
+        documents.add(new JsonTree(value(document, 0)));
       }
     } catch (MarkedYAMLException invalid) {
       throw new IOException(
@@ -112,6 +127,9 @@ final class YamlDocuments {
 
   private @Nullable Object scalar(ScalarNode node) {
     String text = node.getValue();
+    if (isConfiguration && !Tag.STR.equals(node.getTag()) && !Tag.NULL.equals(node.getTag())) {
+      return new BareScalar(text);
+    }
     if (List.of(Tag.BOOL, Tag.INT, Tag.FLOAT).contains(node.getTag())) {
       text = isServerless ? YamlScalars.ofServerless(text) : YamlScalars.ofCloudFormation(text);
     }
