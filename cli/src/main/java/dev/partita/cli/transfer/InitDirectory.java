@@ -156,7 +156,9 @@ public final class InitDirectory {
     Set<Path> done = project.files();
     List<Path> templates = new ArrayList<>();
     for (Path entry : entries) {
-      if (!done.contains(Project.absolute(entry)) && isTemplate(entry)) {
+      if (DumpDirectory.name(entry).matches("samconfig\\.ya?ml")) {
+        done.add(Project.absolute(entry)); // It is read with the template beside it.
+      } else if (!done.contains(Project.absolute(entry)) && isTemplate(entry)) {
         templates.add(entry);
         done.add(Project.absolute(entry));
       }

@@ -116,6 +116,19 @@ class ProjectsTest extends TransferFixture {
   }
 
   @Test
+  void initDoesNotTakeSamconfigForASchema() throws Exception {
+    write("samconfig.yaml", "default: {deploy: {parameters: {parameter_overrides: N=configured}}}");
+    write(
+        "template.yaml",
+        """
+        Parameters: {N: {Type: String, Default: unconfigured}}
+        Resources: {T: {Type: AWS::Serverless::SimpleTable, Properties: {TableName: !Ref N}}}
+        """);
+    InitDirectory.read(directory).apply(api.endpoint().address(), new PrintWriter(output, true));
+    assertTables("configured");
+  }
+
+  @Test
   void aTableNameMustMatchOneTable() throws Exception {
     imports(1, "--schema", ASSEMBLY, "--table-name", "Order=orders");
     assertPrinted("matches no table of a template; they are [Beta/Search/Words, Data/Orders");
