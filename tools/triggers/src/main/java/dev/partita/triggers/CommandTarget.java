@@ -89,6 +89,8 @@ public final class CommandTarget implements TriggerHandler {
       return outcome(exitCode, output);
     } finally {
       end(process);
+      close(process.getInputStream());
+      close(process.getErrorStream());
     }
   }
 
@@ -160,21 +162,21 @@ public final class CommandTarget implements TriggerHandler {
   }
 
   /**
-   * Ends the command and its child processes if they are still running, and closes their output.
-   * The thread that writes the input closes it; closing it here could block.
+   * Ends the command and its child processes if they are still running. It uses their handles,
+   * because {@link Process#destroy} would close the streams and discard unread output.
    */
   static void end(Process process) {
     if (process.isAlive()) {
       List<ProcessHandle> children = process.descendants().toList();
-      process.destroy();
+      process.toHandle().destroy();
       children.forEach(ProcessHandle::destroy);
       boolean interrupted = Thread.interrupted();
       try {
         if (!process.waitFor(TERMINATION_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
-          process.destroyForcibly();
+          process.toHandle().destroyForcibly();
         }
       } catch (InterruptedException e) {
-        process.destroyForcibly();
+        process.toHandle().destroyForcibly();
         interrupted = true;
       }
       children.forEach(ProcessHandle::destroyForcibly);
@@ -182,8 +184,6 @@ public final class CommandTarget implements TriggerHandler {
         Thread.currentThread().interrupt();
       }
     }
-    close(process.getInputStream());
-    close(process.getErrorStream());
   }
 
   static void close(AutoCloseable stream) {

@@ -39,6 +39,7 @@ final class FunctionProcess implements AutoCloseable {
 
   private final Process process;
   private final Excerpt errors = new Excerpt(EXCERPT_BYTES);
+  private final Thread outputCopy;
   private final Thread errorCopy;
   private final Selector selector;
   private @Nullable SocketChannel channel;
@@ -55,7 +56,7 @@ final class FunctionProcess implements AutoCloseable {
     process = builder.start();
     process.getOutputStream().close();
     selector = Selector.open();
-    copy(process.getInputStream(), out, null);
+    outputCopy = copy(process.getInputStream(), out, null);
     errorCopy = copy(process.getErrorStream(), err, errors);
   }
 
@@ -117,7 +118,7 @@ final class FunctionProcess implements AutoCloseable {
         .name("function-output")
         .start(() -> {
           byte[] buffer = new byte[8192];
-          try {
+          try (from) {
             for (int count = from.read(buffer); count >= 0; count = from.read(buffer)) {
               if (excerpt != null) {
                 synchronized (excerpt) {
@@ -206,6 +207,13 @@ final class FunctionProcess implements AutoCloseable {
     CommandTarget.close(selector);
     if (channel != null) {
       CommandTarget.close(channel);
+    }
+    // The program may exit next. A child process can keep the output open, so the wait is limited.
+    try {
+      outputCopy.join(EXIT_MAX);
+      errorCopy.join(EXIT_MAX);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
   }
 }

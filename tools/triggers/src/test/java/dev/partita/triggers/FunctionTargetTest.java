@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
@@ -270,6 +272,40 @@ class FunctionTargetTest {
     while (!out.toString(StandardCharsets.UTF_8).contains(text)) {
       Thread.sleep(10);
     }
+  }
+
+  @Test
+  void outputThatIsUnreadWhenTheHandlerIsClosedIsStillCopied() throws Exception {
+    write(
+        "app.py",
+        """
+        import os
+        os.write(1, str(os.getpid()).encode())
+        def handler(event, context):
+            os.write(1, b"last words")
+        """);
+    CountDownLatch isCopying = new CountDownLatch(1);
+    OutputStream slow =
+        new FilterOutputStream(out) {
+          @Override
+          public void write(byte[] bytes, int offset, int length) throws IOException {
+            if (isCopying.getCount() > 0) {
+              long pid = Long.parseLong(new String(bytes, offset, length, StandardCharsets.UTF_8));
+              ProcessHandle handler = ProcessHandle.of(pid).orElseThrow();
+              isCopying.countDown();
+              handler.onExit().join();
+            }
+            out.write(bytes, offset, length);
+          }
+        };
+    var settings =
+        new FunctionTarget.Settings(
+            "app.handler", directory, "eu-west-1", Duration.ofHours(1), false);
+    try (FunctionTarget target = FunctionTarget.start(settings, slow, out)) {
+      isCopying.await();
+      assertEquals(new DeliveryOutcome.Delivered(), target.handle(Records.batch(1, 1)));
+    }
+    awaitOutput("last words");
   }
 
   @Test
