@@ -31,6 +31,9 @@ record NodeMemory(long totalBytes, long heapBytes) {
   private static final long LARGE_WRITE_BUFFER_BYTES_MAX = 2L << 30;
   private static final long QUEUE_BYTES_MIN = 24L << 20;
 
+  /** What does not shrink with the heap: the idle server, and the largest request in progress. */
+  private static final long BESIDE_TABLES_BYTES = 76L << 20;
+
   /** Room for the largest request and the largest response between nodes. */
   private static final long PEER_BYTES_MIN = 48L << 20;
 
@@ -116,7 +119,8 @@ record NodeMemory(long totalBytes, long heapBytes) {
 
   /** The memory for tables with their indexes and partitions. The caches of DAX take from it. */
   long tableBytes(boolean hasDax) {
-    return heapBytes / 2 - (hasDax ? daxShareBytes() : 0);
+    long bytes = Math.clamp(heapBytes - BESIDE_TABLES_BYTES, heapBytes * 3 / 8, heapBytes / 2);
+    return bytes - (hasDax ? daxShareBytes() : 0);
   }
 
   /** The memory for deleted tables whose streams are still readable. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.engine.group.GroupLimits;
 import dev.partita.engine.transaction.TransactionLimits;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,6 +70,14 @@ class NodeMemoryTest {
     }
     assertEquals(0, memory.besideTables(shares, memory.heapBytes()));
     assertTrue(2_500 * TABLE_BYTES <= memory.tableBytes(/* hasDax= */ true));
+  }
+
+  @Test
+  void tablesLeaveMoreOfASmallHeapToTheLargestRequest() {
+    NodeMemory small = ofMebibytes(320);
+    assertEquals(small.heapBytes() * 3 / 8, small.tableBytes(/* hasDax= */ false));
+    NodeMemory usual = ofMebibytes(512);
+    assertEquals(usual.heapBytes() / 2, usual.tableBytes(/* hasDax= */ false));
   }
 
   @ParameterizedTest
