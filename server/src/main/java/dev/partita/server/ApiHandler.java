@@ -10,6 +10,7 @@ import dev.partita.model.api.Caller;
 import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.WireAuthorization;
 import dev.partita.protocol.WireCallback;
+import dev.partita.protocol.WireCallback.Source;
 import dev.partita.protocol.WireHandler;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
@@ -45,7 +46,8 @@ final class ApiHandler implements RequestHandler {
             authorization,
             request.body(),
             request.header(TOLERATE)),
-        new ApiExchange(request, responder));
+        new ApiExchange(
+            request.header(CONSOLE) == null ? Source.CLIENT : Source.CONSOLE, responder));
   }
 
   /** Parses headers only when it is asked. */
@@ -73,15 +75,10 @@ final class ApiHandler implements RequestHandler {
     }
   }
 
-  private record ApiExchange(HttpRequest request, Responder responder) implements WireCallback {
+  private record ApiExchange(Source source, Responder responder) implements WireCallback {
     @Override
-    public Source source() {
-      return request.header(CONSOLE) == null ? Source.CLIENT : Source.CONSOLE;
-    }
-
-    @Override
-    public void respond(WireResponseSource source) {
-      responder.respond(new ApiAnswer(source));
+    public void respond(WireResponseSource response) {
+      responder.respond(new ApiAnswer(response));
     }
 
     @Override

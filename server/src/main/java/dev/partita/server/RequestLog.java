@@ -36,15 +36,9 @@ final class RequestLog implements WireHandler {
     next.handle(context, request, new Logged(request, clock.monotonicNanos(), callback));
   }
 
-  private void write(WireRequest request, long startedNanos, WireResponse response) {
+  private void write(String operation, String request, long startedNanos, WireResponse response) {
     double millis = (clock.monotonicNanos() - startedNanos) / NANOS_PER_MILLI;
-    String line =
-        String.format(
-            "%s %d %.1f ms %s",
-            operation(request.target()),
-            response.status(),
-            millis,
-            oneLine(request.body(), REQUEST_BYTES_MAX));
+    String line = String.format("%s %d %.1f ms %s", operation, response.status(), millis, request);
     LOGGER.info(
         response.status() == OK ? line : line + " -> " + oneLine(response.body(), ERROR_BYTES_MAX));
   }
@@ -67,12 +61,14 @@ final class RequestLog implements WireHandler {
   }
 
   private final class Logged implements WireCallback {
-    private final WireRequest request;
+    private final String operation;
+    private final String request;
     private final long startedNanos;
     private final WireCallback callback;
 
     Logged(WireRequest request, long startedNanos, WireCallback callback) {
-      this.request = request;
+      this.operation = operation(request.target());
+      this.request = oneLine(request.body(), REQUEST_BYTES_MAX);
       this.startedNanos = startedNanos;
       this.callback = callback;
     }
@@ -84,13 +80,13 @@ final class RequestLog implements WireHandler {
             @Override
             public WireResponse encode() {
               WireResponse response = source.encode();
-              write(request, startedNanos, response);
+              write(operation, request, startedNanos, response);
               return response;
             }
 
             @Override
             public long retainedBytes() {
-              return source.retainedBytes() + request.body().length;
+              return source.retainedBytes() + request.length();
             }
           });
     }

@@ -151,8 +151,9 @@ public final class JsonProtocol implements WireHandler {
     if (checked instanceof OperationRequest<?> other) {
       members = new SentMembers(result.input());
       checked = other.withTables(members.tables());
-    } else if (checked instanceof BatchWriteItemRequest batch) {
-      checked = EncodedBatch.of(batch);
+    } else {
+      checked = EncodedItems.of(checked);
+      EncodedItems.chargeStatements(checked, budget);
     }
     if (request.toleratedIndexes() != null) {
       checked = tolerating(checked, request.toleratedIndexes());

@@ -6,7 +6,8 @@ import dev.partita.model.api.ApiException;
 /**
  * Counts the memory of a request's values while they are read and charges it to a budget in steps,
  * so that reading stops before memory runs out. The length of the body is already charged by its
- * receiver, so that much is free, plus a little more: small requests charge nothing.
+ * receiver, so that much is free, plus a little more: small requests charge nothing. No handler may
+ * therefore keep a large body once it is parsed.
  */
 final class ParsedMemory {
   private static final int FREE_BYTES = 8 << 10;

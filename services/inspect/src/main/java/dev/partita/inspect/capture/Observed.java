@@ -29,7 +29,8 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
 
   private final Inspector inspector;
   private final String operation;
-  private final byte[] body;
+  private final byte[] bodyStart;
+  private final int bodyLength;
   private final String source;
   private final ApiCallback callback;
   private final long startNanos;
@@ -44,7 +45,11 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
       Inspector inspector, String operation, byte[] body, String source, ApiCallback callback) {
     this.inspector = inspector;
     this.operation = operation;
-    this.body = body;
+    this.bodyStart =
+        body.length > SeenRequest.BODY_BYTES_MAX
+            ? Arrays.copyOf(body, SeenRequest.BODY_BYTES_MAX)
+            : body;
+    this.bodyLength = body.length;
     this.source = source;
     this.callback = callback;
     this.analysis = inspector.newAnalysis();
@@ -116,10 +121,8 @@ final class Observed implements RequestObserver.Observation, ForwardingCallback 
             new Shape(operation, analysis.table, analysis.index, pattern),
             expressions,
             key,
-            body.length > SeenRequest.BODY_BYTES_MAX
-                ? Arrays.copyOf(body, SeenRequest.BODY_BYTES_MAX)
-                : body,
-            body.length,
+            bodyStart,
+            bodyLength,
             source,
             analysis.plan == null ? operation.equals("Scan") : analysis.plan.isScan(),
             result.itemsRead(),

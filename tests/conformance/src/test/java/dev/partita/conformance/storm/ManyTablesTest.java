@@ -43,7 +43,8 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * Uses the features of many tables while the object store, Kinesis and another region are down, and
  * compares the live heap with the shares of {@code memory}. Then fills the tables' share, and sends
  * large requests. Prints what each feature costs. {@code -Dpartita.tables} sets the number of
- * tables, and {@code -Dpartita.tables.mebibytes} the memory.
+ * tables, {@code -Dpartita.tables.mebibytes} the memory, and {@code -Dpartita.tables.strikes} the
+ * rounds of large requests.
  */
 @DisabledIfSystemProperty(
     named = "partita.cluster",
@@ -69,7 +70,7 @@ class ManyTablesTest {
   private static final long GRAPHS_MAX = HEAP_BYTES / 2 / 16 / (128 << 10);
 
   private static final int VECTOR_TABLES = Math.clamp(GRAPHS_MAX + 2, 1, TABLES);
-  private static final int STRIKES = 2;
+  private static final int STRIKES = Integer.getInteger("partita.tables.strikes", 2);
   private static final int ITEMS = 12;
   private static final int LONG_KEYS = 20_000;
   private static final int BATCH_KEYS = 100;
