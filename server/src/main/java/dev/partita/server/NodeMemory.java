@@ -31,7 +31,10 @@ record NodeMemory(long totalBytes, long heapBytes) {
   private static final long LARGE_WRITE_BUFFER_BYTES_MAX = 2L << 30;
   private static final long QUEUE_BYTES_MIN = 24L << 20;
 
-  /** What does not shrink with the heap: the idle server, and the largest request in progress. */
+  /**
+   * What does not shrink with the heap: the idle server, the requests' minimum share, and the
+   * copies that the parser and a writer make of the largest request.
+   */
   private static final long BESIDE_TABLES_BYTES = 76L << 20;
 
   /** Room for the largest request and the largest response between nodes. */

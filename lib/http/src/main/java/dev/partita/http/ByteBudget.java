@@ -25,6 +25,8 @@ final class ByteBudget {
   private final AtomicLong lent = new AtomicLong();
   private final AtomicLong rendering = new AtomicLong();
   private final Lock overdraft = new ReentrantLock();
+  private final AtomicLong parsing = new AtomicLong();
+  private final Lock parsingAlone = new ReentrantLock();
   private volatile long bytesMax;
   private volatile long blockBytes;
 
@@ -72,6 +74,28 @@ final class ByteBudget {
       rendering.addAndGet(-bytes);
       if (!fits) {
         overdraft.unlock();
+      }
+    }
+  }
+
+  /**
+   * Runs {@code work}, which needs {@code bytes} temporarily for copies of a large body. Such work
+   * shares a further quarter of the budget. What does not fit runs one at a time, so that a body
+   * that has arrived is never refused for its copies.
+   */
+  void parse(long bytes, Runnable work) {
+    boolean fits = parsing.addAndGet(bytes) <= bytesMax / 4;
+    if (!fits) {
+      parsing.addAndGet(-bytes);
+      parsingAlone.lock();
+    }
+    try {
+      work.run();
+    } finally {
+      if (fits) {
+        parsing.addAndGet(-bytes);
+      } else {
+        parsingAlone.unlock();
       }
     }
   }

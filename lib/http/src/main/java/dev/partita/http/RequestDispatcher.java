@@ -36,6 +36,9 @@ final class RequestDispatcher {
   /** For this many ticks after a small request, the next one is expected. */
   private static final int EXPECTED_TICKS = 4;
 
+  /** While a body is handled, its values exist beside it, both decoded and encoded. */
+  private static final long PARSING_COPIES = 2;
+
   private final ConnectionLoop loop;
   private final WaitingRequests waiting;
   private final Runnable slice = this::runSlice;
@@ -53,7 +56,7 @@ final class RequestDispatcher {
   void dispatch(Exchange exchange, byte[] body) {
     Connection connection = exchange.connection();
     if (body.length > HttpServerConfiguration.SMALL_BODY_BYTES_MAX) {
-      if (!loop.largeBodies().offer(connection.id(), () -> callUnlessGone(exchange, body))) {
+      if (!loop.largeBodies().offer(connection.id(), () -> callLarge(exchange, body))) {
         refuse(exchange, body);
       }
       return;
@@ -114,6 +117,10 @@ final class RequestDispatcher {
         schedule();
       }
     }
+  }
+
+  private void callLarge(Exchange exchange, byte[] body) {
+    loop.sharedBudget().parse(PARSING_COPIES * body.length, () -> callUnlessGone(exchange, body));
   }
 
   private void callUnlessGone(Exchange exchange, byte[] body) {

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -81,6 +84,41 @@ class LargeBodiesTest {
       gate.countDown();
       assertEquals("/large", large.read().text());
     }
+  }
+
+  @Test
+  void bodiesWhoseCopiesDoNotFitAreHandledOneAtATime() throws Exception {
+    List<String> handled = new CopyOnWriteArrayList<>();
+    RequestHandler handler =
+        (request, responder) -> {
+          handled.add(request.path());
+          if (request.path().equals("/first")) {
+            work();
+          }
+          responder.respond(() -> HttpResponse.text(200, "", request.path()));
+        };
+    try (TestServer server = server(handler);
+        WireClient first = server.connect();
+        WireClient second = server.connect()) {
+      first.post("/first", "", new byte[1 << 20]);
+      await(begun);
+      second.post("/fitting", "", new byte[LARGE_BYTES]);
+      assertEquals("/fitting", second.read().text());
+      second.post("/second", "", new byte[1 << 20]);
+      while (!handled.contains("/second") && !isWaitingForItsTurn()) {
+        Thread.sleep(1);
+      }
+      assertEquals(List.of("/first", "/fitting"), handled);
+      gate.countDown();
+      assertEquals("/first", first.read().text());
+      assertEquals("/second", second.read().text());
+    }
+  }
+
+  private static boolean isWaitingForItsTurn() {
+    return Arrays.stream(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
+        .map(ThreadInfo::getLockOwnerName)
+        .anyMatch(owner -> owner != null && owner.startsWith("partita-large-body"));
   }
 
   @Test
