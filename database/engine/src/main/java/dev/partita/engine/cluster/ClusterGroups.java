@@ -73,6 +73,11 @@ public final class ClusterGroups extends Groups {
     return known == null ? remote.computeIfAbsent(id, newRemote) : known;
   }
 
+  @Override
+  public List<NodeId> elsewhere(ReplicationGroupId id) {
+    return others(id);
+  }
+
   private List<NodeId> others(ReplicationGroupId id) {
     return placement.apply(id).stream().filter(other -> !other.equals(node)).toList();
   }

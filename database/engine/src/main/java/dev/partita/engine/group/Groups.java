@@ -1,5 +1,7 @@
 package dev.partita.engine.group;
 
+import dev.partita.base.Internal;
+import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.task.LeaderTask;
 import java.util.ArrayList;
@@ -111,6 +113,12 @@ public class Groups {
     @Nullable ReplicationGroup[] present = replicas;
     int place = id.value() - 1;
     return place >= 0 && place < present.length ? present[place] : null;
+  }
+
+  /** The other nodes that have a replica of a group, the likely leader first. */
+  @Internal
+  public List<NodeId> elsewhere(ReplicationGroupId id) {
+    return List.of();
   }
 
   /** Whether a replica of this node may answer reads that may be behind. */
