@@ -5,7 +5,6 @@ import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
-import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.Leadership;
 import dev.partita.engine.group.ReplicationGroup;
@@ -37,7 +36,7 @@ public final class PartChannel {
   final Scheduler scheduler;
   final RandomSource random;
 
-  private final PeerMessage kind;
+  private final int kind;
   private final Groups groups;
   private final @Nullable Transport transport;
   private final PartWorker worker;
@@ -45,11 +44,12 @@ public final class PartChannel {
   /**
    * Starts to answer other nodes.
    *
+   * @param kind the number of its requests between nodes
    * @param transport null on a single server
    * @param scheduler for steps that do not block
    */
   public PartChannel(
-      PeerMessage kind,
+      int kind,
       TableCatalog catalog,
       Groups groups,
       @Nullable Transport transport,
@@ -65,7 +65,7 @@ public final class PartChannel {
     this.worker = worker;
     if (transport != null) {
       transport.receive(
-          kind.kind(),
+          kind,
           (_, request, responder) ->
               responder.answer(execute(PartRequest.decode(request.body()), null).encode()));
     }
@@ -154,8 +154,7 @@ public final class PartChannel {
     Objects.requireNonNull(transport)
         .send(
             node,
-            new Transport.Request(
-                kind.kind(), request.encode(), PartStatus.BYTES_MAX, TIMEOUT_MILLIS),
+            new Transport.Request(kind, request.encode(), PartStatus.BYTES_MAX, TIMEOUT_MILLIS),
             reply -> scheduler.execute(() -> callback.accept(status(node, reply))));
   }
 

@@ -113,7 +113,7 @@ class PartJobTest {
             (job, checkpoint, context) -> count(name, job, checkpoint.array().clone(), context));
     workers.put(name, worker);
     return new PartChannel(
-        PeerMessage.JOB_PART,
+        PeerMessage.JOB_PART.kind(),
         catalog,
         groups,
         port(name),
