@@ -1,14 +1,18 @@
 package dev.partita.backup;
 
+import dev.partita.backup.archiver.ScanPart;
 import dev.partita.backup.disaster.DatabaseSource;
 import dev.partita.backup.encryption.ArchiveEncryption;
 import dev.partita.backup.encryption.EncryptionSettings;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobType;
+import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.LeaderServices;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.parts.PartHost;
+import dev.partita.backup.parts.PartReports;
 import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
@@ -50,6 +54,7 @@ public final class BackupHost implements AutoCloseable {
   private volatile Pools pools = Pools.OWN;
   private volatile ParallelReads reads = new ParallelReads();
   private volatile HeapBudget heap = new HeapBudget();
+  private @Nullable PartHost parts;
   private boolean closed;
 
   /** What runs on top of the service. */
@@ -137,8 +142,16 @@ public final class BackupHost implements AutoCloseable {
     scheduler.schedule(probes::start, PROBE_MILLIS);
     if (owners.isCluster()) {
       calls.listen();
+      var _ = parts();
       engine.catalog().listen(this::startIfSubscribed);
     }
+  }
+
+  private synchronized PartHost parts() {
+    if (parts == null) {
+      parts = new PartHost(engine, owners, scheduler, LeaderWork.threads(), new Services());
+    }
+    return parts;
   }
 
   /** Any node of a cluster may come to own a table. */
@@ -154,7 +167,24 @@ public final class BackupHost implements AutoCloseable {
     }
   }
 
-  private final class Services implements BackupCalls.Local {
+  private final class Services implements BackupCalls.Local, PartHost.Local {
+    @Override
+    public List<JobType<?>> jobTypes() {
+      return extensions.jobTypes(service());
+    }
+
+    @Override
+    public Task scan(String archiveId, byte[] checkpoint, PartReports reports) throws IOException {
+      // The key may have been reset on another node.
+      service().encryption().reload();
+      return new ScanPart(
+          engine,
+          service().archives(),
+          archiveId,
+          RecordJson.read(checkpoint, ScanPart.Position.class),
+          reports);
+    }
+
     @Override
     public LeaderServices leader() throws IOException {
       return service().archiver().services();
@@ -206,7 +236,8 @@ public final class BackupHost implements AutoCloseable {
               calls,
               pools,
               reads,
-              heap);
+              heap,
+              parts());
       present.start();
       service = present;
     }
@@ -222,8 +253,13 @@ public final class BackupHost implements AutoCloseable {
   public void close() {
     probes.close();
     starter.close();
+    PartHost running;
     synchronized (this) {
       closed = true;
+      running = parts;
+    }
+    if (running != null) {
+      running.close();
     }
     BackupService present = service;
     if (present != null) {

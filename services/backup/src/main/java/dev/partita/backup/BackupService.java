@@ -11,6 +11,7 @@ import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.OwnerServices;
+import dev.partita.backup.parts.PartHost;
 import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
 import dev.partita.backup.store.ObjectStores;
@@ -56,6 +57,7 @@ public final class BackupService {
   private final Archives archives;
   private final Databases databases;
   private final ParallelReads reads;
+  private final PartHost parts;
   private final LongAdder gaps = new LongAdder();
   private final LongAdder failedJobs = new LongAdder();
   private final ReentrantLock admission = new ReentrantLock();
@@ -82,8 +84,10 @@ public final class BackupService {
       BackupCalls calls,
       Pools pools,
       ParallelReads reads,
-      HeapBudget heap) {
+      HeapBudget heap,
+      PartHost parts) {
     this.reads = reads;
+    this.parts = parts;
     requests.allowCoreThreadTimeOut(true);
     this.owners = owners;
     this.calls = calls;
@@ -98,6 +102,7 @@ public final class BackupService {
             this::wakeArchive,
             this::recordProgress,
             heap);
+    archives.scanWith(parts);
     this.databases = new Databases(engine.systemTable(), stores);
     this.runner =
         new TaskRunner<>(
@@ -228,6 +233,11 @@ public final class BackupService {
   @Internal
   public ParallelReads reads() {
     return reads;
+  }
+
+  @Internal
+  public PartHost parts() {
+    return parts;
   }
 
   /** The records of a job type, keyed by job id. */

@@ -1,6 +1,9 @@
 package dev.partita.engine.owner;
 
+import dev.partita.base.RandomSource;
+import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
+import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.group.Groups;
@@ -10,6 +13,8 @@ import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.parts.PartChannel;
+import dev.partita.engine.parts.PartWorker;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +68,12 @@ public final class TableOwners {
   public boolean hasOlderNodes() throws IOException {
     return transport != null
         && (catalog.format() < FORMAT || edits.channel.reachesOlderNode(transport));
+  }
+
+  /** A channel for the parts of one kind of job, over the same transport. */
+  public PartChannel partChannel(PeerMessage kind, Scheduler scheduler, PartWorker worker) {
+    return new PartChannel(
+        kind.kind(), catalog, groups, transport, scheduler, RandomSource.SYSTEM, worker);
   }
 
   /** The group whose leader owns a table, as far as this node knows. */

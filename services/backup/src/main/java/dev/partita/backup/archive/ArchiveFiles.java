@@ -4,6 +4,7 @@ import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.base.Internal;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.feed.Blocking;
 import java.io.IOException;
@@ -56,11 +57,17 @@ public record ArchiveFiles(ObjectStore store, String id) {
 
   /** The keys of the stored data files. */
   public List<String> listData() throws IOException {
-    return list(store, "data/" + id + "/");
+    return list(store, dataPrefix(""));
+  }
+
+  /** The start of the keys of the runs whose ids begin with {@code runPrefix}. */
+  @Internal
+  public String dataPrefix(String runPrefix) {
+    return "data/" + id + "/" + runPrefix;
   }
 
   String key(String run, int file) {
-    return "data/" + id + "/" + run + "/" + file;
+    return dataPrefix(run) + "/" + file;
   }
 
   /** The keys of the files of runs, in order. */

@@ -3,6 +3,8 @@ package dev.partita.backup.archive;
 import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Records;
+import dev.partita.backup.parts.HashRange;
+import dev.partita.backup.parts.PartHost;
 import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.Clock;
@@ -47,6 +49,7 @@ public final class Archives {
   private final Consumer<String> wake;
   private final ProgressRecorder progress;
   private final HeapBudget heap;
+  private volatile @Nullable PartHost partHost;
 
   /** Asks the owner of a table to bring the record of its idle archive up to the object store. */
   @Internal
@@ -101,6 +104,18 @@ public final class Archives {
   @Internal
   public HeapBudget heap() {
     return heap;
+  }
+
+  /** Lets bases be scanned in parts. Call it before the archiver starts. */
+  @Internal
+  public void scanWith(PartHost host) {
+    partHost = host;
+  }
+
+  /** Null if each base is scanned by its owner. */
+  @Internal
+  public @Nullable PartHost partHost() {
+    return partHost;
   }
 
   public ArchiveFiles files(String id) {
@@ -236,6 +251,27 @@ public final class Archives {
   /** The net changes between two group times; see {@link TableHistory#between}. */
   public Rows changes(String id, long from, long to) throws IOException {
     return TableHistory.between(files(id), covering(id, from, to), from, to);
+  }
+
+  /** The {@link #items} of a range that follow a key. It reads only the files that have them. */
+  @Internal
+  public Rows items(String id, long time, HashRange range, byte[] after) throws IOException {
+    return TableHistory.at(files(id), covering(id, time, time), time, range).after(after);
+  }
+
+  /** The same for {@link #changes}. */
+  @Internal
+  public Rows changes(String id, long from, long to, HashRange range, byte[] after)
+      throws IOException {
+    return TableHistory.between(files(id), covering(id, from, to), from, to, range).after(after);
+  }
+
+  /** The size of the files that a reader of this period needs. Fails if one is missing. */
+  @Internal
+  public long checkedBytes(String id, long from, long to) throws IOException {
+    List<Run> runs = TableHistory.runs(covering(id, from, to), from, to);
+    files(id).checkPresent(runs);
+    return Run.totalBytes(runs);
   }
 
   private Timeline covering(String id, long from, long to) throws IOException {

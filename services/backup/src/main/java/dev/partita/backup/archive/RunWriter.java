@@ -1,5 +1,6 @@
 package dev.partita.backup.archive;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.feed.Blocking;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,7 @@ public final class RunWriter {
   private static final int BLOCK_BYTES = 256 << 10;
 
   private final ArchiveFiles archive;
-  private final String id = ArchiveFiles.randomName();
+  private final String id;
   private ByteBuffer block = ByteBuffer.allocate(0);
   private ByteBuffer file = ByteBuffer.allocate(0);
   private int fileBytes;
@@ -23,7 +24,19 @@ public final class RunWriter {
   private long maxTime;
 
   public RunWriter(ArchiveFiles archive) {
+    this(archive, "");
+  }
+
+  /** A run whose id begins with {@code prefix}. */
+  @Internal
+  public RunWriter(ArchiveFiles archive, String prefix) {
     this.archive = archive;
+    this.id = prefix + ArchiveFiles.randomName();
+  }
+
+  @Internal
+  public String id() {
+    return id;
   }
 
   /** Adds a row; rows must come in {@link Row#ORDER}. */

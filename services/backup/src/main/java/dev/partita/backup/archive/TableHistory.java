@@ -1,6 +1,7 @@
 package dev.partita.backup.archive;
 
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.parts.HashRange;
 import dev.partita.model.Item;
 import java.io.IOException;
 import java.util.Arrays;
@@ -19,24 +20,52 @@ public final class TableHistory implements Rows {
   private final long to;
   private final Predicate<Row> wanted;
 
+  /** Null for the whole table. */
+  private final @Nullable HashRange range;
+
   /** Null until the first row is read. */
   private @Nullable MergedRows merged;
 
   private TableHistory(
-      ArchiveFiles archive, Timeline timeline, long from, long to, Predicate<Row> wanted)
+      ArchiveFiles archive,
+      Timeline timeline,
+      long from,
+      long to,
+      Predicate<Row> wanted,
+      @Nullable HashRange range)
       throws IOException {
     this.archive = archive;
     this.base = timeline.baseFor(from);
-    this.changes = timeline.changesBetween(base.start(), Math.max(to, base.end()));
+    this.changes = changes(timeline, base, to);
     this.from = from;
     this.to = to;
     this.wanted = wanted;
-    archive.checkPresent(Stream.concat(base.parts().stream(), changes.stream()).toList());
+    this.range = range;
+    if (range == null) {
+      // The coordinator of a divided job lists the archive once for all its ranges.
+      archive.checkPresent(runs(timeline, from, to));
+    }
+  }
+
+  private static List<Run> changes(Timeline timeline, Timeline.Base base, long to) {
+    return timeline.changesBetween(base.start(), Math.max(to, base.end()));
+  }
+
+  /** The runs that a reader of a period needs. */
+  static List<Run> runs(Timeline timeline, long from, long to) {
+    Timeline.Base base = timeline.baseFor(from);
+    return Stream.concat(base.parts().stream(), changes(timeline, base, to).stream()).toList();
   }
 
   /** The items as of a covered time, as new images. */
   public static Rows at(ArchiveFiles archive, Timeline timeline, long time) throws IOException {
-    return new TableHistory(archive, timeline, time, time, row -> row.newImage() != null);
+    return at(archive, timeline, time, (HashRange) null);
+  }
+
+  /** The same up to the end of a range. */
+  static Rows at(ArchiveFiles archive, Timeline timeline, long time, @Nullable HashRange range)
+      throws IOException {
+    return new TableHistory(archive, timeline, time, time, row -> row.newImage() != null, range);
   }
 
   /** The same for the keys after that of a row. */
@@ -51,12 +80,20 @@ public final class TableHistory implements Rows {
    */
   public static Rows between(ArchiveFiles archive, Timeline timeline, long from, long to)
       throws IOException {
+    return between(archive, timeline, from, to, null);
+  }
+
+  /** The same up to the end of a range. */
+  static Rows between(
+      ArchiveFiles archive, Timeline timeline, long from, long to, @Nullable HashRange range)
+      throws IOException {
     return new TableHistory(
         archive,
         timeline,
         from,
         to,
-        row -> row.time() > from && (row.existed() || row.newImage() != null));
+        row -> row.time() > from && (row.existed() || row.newImage() != null),
+        range);
   }
 
   /** Does not read the files before the key. */
@@ -75,6 +112,9 @@ public final class TableHistory implements Rows {
     MergedRows rows = merged == null ? open(null) : merged;
     merged = rows;
     for (Row first = rows.peek(); first != null; first = rows.peek()) {
+      if (range != null && range.endsBefore(first.key())) {
+        return null;
+      }
       Row folded = fold(rows, first.key());
       if (wanted.test(folded)) {
         return folded;

@@ -2,6 +2,7 @@ package dev.partita.backup.archive;
 
 import static dev.partita.base.HybridLogicalClock.wallMillis;
 
+import dev.partita.base.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,7 +41,19 @@ public record Timeline(
   public record Base(long start, long end, List<Run> parts) {}
 
   /** An unfinished base, which continues at the storage key {@code next}. */
-  public record Scan(long start, List<Run> parts, byte @Nullable [] next) {}
+  public record Scan(long start, List<Run> parts, byte @Nullable [] next) {
+    /** Whether it runs in parts, whose progress is not in the manifest. */
+    @Internal
+    public boolean isDivided() {
+      return next == null;
+    }
+
+    /** The start of the ids of the runs that its parts write. */
+    @Internal
+    public String runPrefix() {
+      return Long.toHexString(start) + "-";
+    }
+  }
 
   /** The timeline of a new archive. */
   public static Timeline from(long start) {

@@ -252,8 +252,8 @@ final class ArchiveWriter {
   }
 
   /**
-   * Deletes the files that the manifest does not name. No base or compaction may be in progress on
-   * another thread.
+   * Deletes the files that the manifest does not name. No {@link BaseScan} or compaction may be in
+   * progress on another thread.
    *
    * @return the keys of the listed objects that remain
    */
@@ -266,6 +266,11 @@ final class ArchiveWriter {
     Set<String> kept = new HashSet<>(garbage);
     garbage.remove(record.copy());
     files().keys(record.manifest().timeline().runs()).forEach(garbage::remove);
+    Timeline.Scan scan = record.manifest().timeline().scan();
+    if (scan != null && scan.isDivided() && record.manifest().state() == Manifest.State.OPEN) {
+      String unfinished = files().dataPrefix(scan.runPrefix());
+      garbage.removeIf(key -> key.startsWith(unfinished));
+    }
     files().delete(garbage);
     kept.removeAll(garbage);
     return kept;

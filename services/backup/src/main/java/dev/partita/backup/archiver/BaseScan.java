@@ -4,6 +4,7 @@ import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Run;
 import dev.partita.backup.archive.RunWriter;
 import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.parts.HashRange;
 import dev.partita.backup.pool.HeapBudget;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.item.ItemKeys;
@@ -29,27 +30,45 @@ final class BaseScan {
   BaseScan(ArchiveWriter writer, TableFeed feed, Timeline timeline) {
     this.writer = writer;
     this.feed = feed;
-    // The first base needs all changes, to undo those after the earliest time.
-    long start = timeline.bases().isEmpty() ? 0 : timeline.closed();
-    this.resumed =
-        Objects.requireNonNullElse(timeline.scan(), new Timeline.Scan(start, List.of(), null));
+    this.resumed = Objects.requireNonNullElse(timeline.scan(), first(timeline));
     this.part = new RunWriter(writer.files());
     this.next = resumed.next();
   }
 
-  /** Scans one slice; true when the base is complete. After a failure, create a new scan. */
-  boolean advance(HeapBudget.Share heap) throws IOException {
+  /** A new scan. */
+  static Timeline.Scan first(Timeline timeline) {
+    // The first base needs all changes, to undo those after the earliest time.
+    return new Timeline.Scan(timeline.bases().isEmpty() ? 0 : timeline.closed(), List.of(), null);
+  }
+
+  /** Adds a slice of a range to a run. Returns the next key; null at the end of the range. */
+  static byte @Nullable [] slice(
+      TableFeed feed, byte @Nullable [] from, HashRange range, RunWriter run, HeapBudget.Share heap)
+      throws IOException {
     TableDescriptor table = feed.table();
+    byte[] next = from;
     long bytes = 0;
     do {
       TableFeed.Page page = feed.scan(next);
       for (Item item : page.items()) {
-        part.add(new Row(ItemKeys.ofItem(table, item), item));
-        bytes += item.retainedBytes();
+        byte[] key = ItemKeys.ofItem(table, item);
+        if (!range.endsBefore(key)) {
+          run.add(new Row(key, item));
+          bytes += item.retainedBytes();
+        }
       }
       next = page.next();
+      if (next != null && range.endsBefore(next)) {
+        next = null;
+      }
     } while (next != null && bytes < SLICE_BYTES);
     heap.shrinkTo(bytes);
+    return next;
+  }
+
+  /** Scans one slice; true when the base is complete. After a failure, create a new scan. */
+  boolean advance(HeapBudget.Share heap) throws IOException {
+    next = slice(feed, next, HashRange.ALL, part, heap);
     List<Run> parts = new ArrayList<>(resumed.parts());
     parts.add(part.flush());
     heap.shrinkTo(0);

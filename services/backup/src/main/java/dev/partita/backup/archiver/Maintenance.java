@@ -49,6 +49,9 @@ final class Maintenance implements Workers.Step {
 
   private @Nullable BaseScan scan;
 
+  /** Its parts write runs of their own, so it survives the failures of other uploads. */
+  private @Nullable DividedScan divided;
+
   /** Whether the store may hold files that the manifest does not name. */
   private boolean hasGarbage = true;
 
@@ -64,6 +67,9 @@ final class Maintenance implements Workers.Step {
   @Override
   public long run() throws IOException {
     ArchiveRecord record = archiver.archives().records().find(id);
+    if (record == null || record.manifest().state() != Manifest.State.OPEN) {
+      end();
+    }
     if (record == null) {
       archiver.workers().release(id);
       return Workers.DONE;
@@ -98,6 +104,14 @@ final class Maintenance implements Workers.Step {
       if (failed) {
         abandonUploads();
       }
+    }
+  }
+
+  @Override
+  public void end() {
+    if (divided != null) {
+      divided.close();
+      divided = null;
     }
   }
 
@@ -244,15 +258,20 @@ final class Maintenance implements Workers.Step {
   private long scan(ArchiveWriter writer, Manifest manifest) throws IOException {
     TableFeed feed = archiver.feed(manifest);
     if (feed == null || !Compaction.needsBase(manifest, archiver.clock())) {
+      end();
       return Workers.DONE;
     }
-    if (scan == null) {
+    if (scan == null && divided == null) {
       // No archive becomes restorable without the settings that the database had at its start.
       long waitMillis = archiver.leader().saveDatabase(id);
       if (waitMillis > 0) {
         return waitMillis;
       }
-      scan = new BaseScan(writer, feed, manifest.timeline());
+      divided = DividedScan.start(archiver, writer, feed, manifest);
+      scan = divided == null ? new BaseScan(writer, feed, manifest.timeline()) : null;
+    }
+    if (scan == null) {
+      return advanceParts(Objects.requireNonNull(divided));
     }
     try (HeapBudget.Share heap = reserveHeap()) {
       if (scan.advance(heap)) {
@@ -260,6 +279,23 @@ final class Maintenance implements Workers.Step {
         archiver.workers().wake(id);
       }
     }
+    return 0;
+  }
+
+  private long advanceParts(DividedScan running) throws IOException {
+    boolean continues = false;
+    try {
+      continues = !running.advance();
+    } finally {
+      if (!continues) {
+        end();
+      }
+    }
+    if (continues) {
+      return DividedScan.POLL_MILLIS;
+    }
+    hasGarbage = true; // Abandoned attempts leave files.
+    archiver.workers().wake(id);
     return 0;
   }
 }

@@ -153,6 +153,14 @@ final class OwnedArchives {
     return isRead;
   }
 
+  EngineAccess engine() {
+    return engine;
+  }
+
+  TableOwnership ownership() {
+    return ownership;
+  }
+
   ArchiveWorkers workers() {
     return workers;
   }

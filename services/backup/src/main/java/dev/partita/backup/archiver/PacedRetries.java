@@ -45,6 +45,11 @@ final class PacedRetries {
           throw failed;
         }
       }
+
+      @Override
+      public void end() {
+        step.end();
+      }
     };
   }
 

@@ -21,6 +21,7 @@ public final class JobPool implements AutoCloseable {
 
   private static final long YIELD_MILLIS = 50;
   private static final long WAIT_MILLIS = 1_000;
+  private static final long PARTS_POLL_MILLIS = 100;
 
   private final SystemTable table;
   private final Workers workers;
@@ -84,6 +85,7 @@ public final class JobPool implements AutoCloseable {
     private final String id;
     private final Ownership ownership;
     private @Nullable J previous;
+    private @Nullable RunningParts parts;
     private int attempts;
     private boolean reported;
 
@@ -95,15 +97,21 @@ public final class JobPool implements AutoCloseable {
 
     @Override
     public long run() throws IOException {
-      J job = unfinished(type, id);
+      J job = parts == null ? unfinished(type, id) : previous;
       if (job == null) {
         return Workers.DONE;
       }
-      attempts = job.equals(previous) ? attempts + 1 : 1;
+      if (parts == null) {
+        attempts = job.equals(previous) ? attempts + 1 : 1;
+      }
       previous = job;
       executing.put(id, job);
+      boolean awaitsParts = false;
       try {
-        type.run(job);
+        awaitsParts = advance(job);
+        if (awaitsParts) {
+          return PARTS_POLL_MILLIS;
+        }
         attempts = 0;
       } catch (NotReadyException waiting) {
         attempts = 0;
@@ -112,11 +120,35 @@ public final class JobPool implements AutoCloseable {
         if (workers.isClosed() || (isTransient(failure) && attempts < ATTEMPTS_MAX)) {
           throw failure;
         }
+        end();
         fail(failure);
       } finally {
-        executing.remove(id);
+        if (!awaitsParts) {
+          end();
+        }
       }
       return unfinished(type, id) == null ? Workers.DONE : YIELD_MILLIS;
+    }
+
+    /** Returns whether parts of the job are running. They hold no thread of this pool. */
+    private boolean advance(J job) throws IOException {
+      if (parts == null) {
+        parts = type.divide(job, ownership);
+      }
+      if (parts != null) {
+        return !parts.advance();
+      }
+      type.run(job);
+      return false;
+    }
+
+    @Override
+    public void end() {
+      if (parts != null) {
+        parts.close();
+        parts = null;
+      }
+      executing.remove(id);
     }
 
     private void fail(Exception failure) throws IOException {

@@ -1,6 +1,9 @@
 package dev.partita.backup.job;
 
+import dev.partita.base.Internal;
+import dev.partita.engine.task.Ownership;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the jobs of one kind. */
 public interface JobType<J extends Job> {
@@ -15,6 +18,16 @@ public interface JobType<J extends Job> {
    * interrupted, but may briefly overlap with the next.
    */
   void run(J job) throws IOException;
+
+  /**
+   * Starts or resumes the parts of a job, on its coordinator.
+   *
+   * @return null if {@link #run} does the next step
+   */
+  @Internal
+  default @Nullable RunningParts divide(J job, Ownership ownership) throws IOException {
+    return null;
+  }
 
   /**
    * Cleans up after a permanent failure and stores the end of the job. Retried if it throws. The

@@ -1,6 +1,7 @@
 package dev.partita.backup.job;
 
 import dev.partita.backup.pool.Pools;
+import dev.partita.base.Internal;
 import dev.partita.engine.task.Ownership;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskGroup;
@@ -19,6 +20,10 @@ public final class Workers implements AutoCloseable {
   /** One step of a task; returns the milliseconds until the next, or {@link #DONE}. */
   public interface Step {
     long run() throws IOException;
+
+    /** Called once after the last step; see {@link Task#end}. */
+    @Internal
+    default void end() {}
   }
 
   private final Pools.Pool threads;
@@ -43,12 +48,24 @@ public final class Workers implements AutoCloseable {
 
   /** Starts a task unless one with this key exists. */
   public void ensure(String key, Supplier<Step> step) {
-    tasks.ensure(key, _ -> step.get()::run);
+    tasks.ensure(key, _ -> new Steps(step.get()));
   }
 
   /** The same for a task that stops when an ownership ends; see {@link #cancelDeposed}. */
   public void ensure(String key, Ownership ownership, Supplier<Step> step) {
-    tasks.ensure(key, ownership, _ -> step.get()::run);
+    tasks.ensure(key, ownership, _ -> new Steps(step.get()));
+  }
+
+  private record Steps(Step steps) implements Task {
+    @Override
+    public long step() throws IOException {
+      return steps.run();
+    }
+
+    @Override
+    public void end() {
+      steps.end();
+    }
   }
 
   /** Interrupts the tasks whose ownership is over. */

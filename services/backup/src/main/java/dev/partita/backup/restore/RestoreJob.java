@@ -2,6 +2,8 @@ package dev.partita.backup.restore;
 
 import dev.partita.backup.archive.TableDetails;
 import dev.partita.backup.job.Job;
+import dev.partita.backup.parts.PartPlan;
+import dev.partita.base.Internal;
 import dev.partita.model.api.StreamViewType;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param loadedItems the items, in key order, that are durable in the target
  * @param expectedItems an estimate, for progress
  * @param failure null unless it failed
+ * @param plan null unless it is loading in parts; {@code loadedItems} is then their sum
  */
 public record RestoreJob(
     String id,
@@ -24,8 +27,37 @@ public record RestoreJob(
     long expectedItems,
     long loadedItems,
     long endedMillis,
-    @Nullable String failure)
+    @Nullable String failure,
+    @Internal @Nullable PartPlan plan)
     implements Job {
+  /** A job without parts. */
+  public RestoreJob(
+      String id,
+      String archiveId,
+      long time,
+      String tableName,
+      int tableId,
+      Extras extras,
+      long startedMillis,
+      long expectedItems,
+      long loadedItems,
+      long endedMillis,
+      @Nullable String failure) {
+    this(
+        id,
+        archiveId,
+        time,
+        tableName,
+        tableId,
+        extras,
+        startedMillis,
+        expectedItems,
+        loadedItems,
+        endedMillis,
+        failure,
+        null);
+  }
+
   /** The features that a disaster recovery enables after the load. */
   public record Extras(
       @Nullable StreamViewType stream,
@@ -41,7 +73,7 @@ public record RestoreJob(
     }
   }
 
-  RestoreJob with(long loaded, long ended, @Nullable String cause) {
+  RestoreJob with(long loaded, long ended, @Nullable String cause, @Nullable PartPlan parts) {
     return endedMillis != 0
         ? this
         : new RestoreJob(
@@ -55,6 +87,7 @@ public record RestoreJob(
             expectedItems,
             loaded,
             ended,
-            cause);
+            cause,
+            parts);
   }
 }

@@ -11,9 +11,16 @@ import dev.partita.backup.archive.Rows;
 import dev.partita.backup.disaster.RestoredSettings;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobIds;
-import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.job.RunningParts;
+import dev.partita.backup.parts.DividedJob;
+import dev.partita.backup.parts.DivisibleJobType;
+import dev.partita.backup.parts.HashRange;
+import dev.partita.backup.parts.PartPlan;
+import dev.partita.backup.parts.PartReports;
+import dev.partita.backup.transfer.TimeSlice;
+import dev.partita.base.Internal;
 import dev.partita.engine.controlplane.TableMaker;
 import dev.partita.engine.feed.ItemLoader;
 import dev.partita.engine.group.Images;
@@ -27,6 +34,7 @@ import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.engine.router.TableCounts;
+import dev.partita.engine.task.Ownership;
 import dev.partita.model.Item;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ErrorType;
@@ -41,7 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts and runs restores. The target stays CREATING until it is complete, or is deleted. */
-public final class Restores implements JobType<RestoreJob> {
+public final class Restores implements DivisibleJobType<RestoreJob, RestorePart> {
   private static final Logger LOGGER = LoggerFactory.getLogger(Restores.class);
   private static final int RUNNING_MAX = 50;
   private static final long CHECKPOINT_BYTES = 16 << 20;
@@ -114,6 +122,7 @@ public final class Restores implements JobType<RestoreJob> {
             source.table().itemCount(),
             0,
             0,
+            null,
             null));
     return new AnswerMembers()
         .add("TableDescription", engine.descriptions().of(table, TableCounts.NONE));
@@ -166,30 +175,127 @@ public final class Restores implements JobType<RestoreJob> {
       LOGGER.info("Ended the restore of table {}, which was deleted", job.tableName());
       return;
     }
-    long items = job.loadedItems();
-    if (table.derived().load() != null) {
-      items = loadUnlessReplaced(job, table);
-      // Without fsync, a crash can lose items that the checkpoint counts.
-      if (engine.loads().itemCount(table) != items) {
-        store(job, 0, 0, null);
-        throw new IOException("table " + table.name() + " has lost items; restarting its load");
-      }
-      engine.loads().finish(table, (maker, derived) -> enable(job, maker, derived));
+    if (table.derived().load() == null) {
+      end(job, job.loadedItems());
+    } else {
+      finish(job, table, unlessReplaced(job, () -> loadAll(job, table)));
     }
-    store(job, items, engine.serviceClock().wallMillis(), null);
+  }
+
+  private void finish(RestoreJob job, TableDescriptor table, long items) throws IOException {
+    // Without fsync, a crash can lose items that the checkpoint counts.
+    if (engine.loads().itemCount(table) != items) {
+      store(job, 0, null);
+      deleteParts(job);
+      throw new IOException("table " + table.name() + " has lost items; restarting its load");
+    }
+    engine.loads().finish(table, (maker, derived) -> enable(job, maker, derived));
+    end(job, items);
+  }
+
+  private void end(RestoreJob job, long items) throws IOException {
+    storeEnd(job, items, null);
     LOGGER.info("Restored table {} with {} items", job.tableName(), items);
+  }
+
+  @Internal
+  @Override
+  public Class<RestorePart> checkpointType() {
+    return RestorePart.class;
+  }
+
+  private @Nullable TableDescriptor loading(RestoreJob job) {
+    TableDescriptor table = engine.catalog().find(job.tableId());
+    return table == null || table.status() == TableStatus.DELETING || table.derived().load() == null
+        ? null
+        : table;
+  }
+
+  @Internal
+  @Override
+  public @Nullable RunningParts divide(RestoreJob stored, Ownership ownership) throws IOException {
+    TableDescriptor table = loading(stored);
+    if (table == null) {
+      return null;
+    }
+    RestoreJob job = stored.plan() == null ? withPlan(stored, table) : stored;
+    PartPlan plan = job.plan();
+    if (plan == null) {
+      return null;
+    }
+    DividedJob.Listener<RestorePart> listener =
+        (parts, finished) -> {
+          long items = parts.stream().mapToLong(RestorePart::items).sum();
+          store(job, items, plan);
+          TableDescriptor present = finished ? loading(job) : null;
+          if (present != null) {
+            finish(job, present, items);
+          }
+        };
+    return service
+        .parts()
+        .start(
+            new DividedJob.Description<>(
+                kind(), job.id(), job.tableId(), plan, RestorePart.class, listener),
+            ownership);
+  }
+
+  /** Divides a job that has not begun, if that is possible and worthwhile. */
+  private RestoreJob withPlan(RestoreJob job, TableDescriptor table) throws IOException {
+    if (job.loadedItems() > 0 || !service.parts().isDistributed()) {
+      return job;
+    }
+    long bytes =
+        unlessReplaced(
+            job, () -> service.archives().checkedBytes(job.archiveId(), job.time(), job.time()));
+    if (!service.parts().divides(bytes)) {
+      return job;
+    }
+    List<RestorePart> parts =
+        HashRange.of(table, PartPlan.PARTS_MAX).stream()
+            .map(range -> new RestorePart(range, range.start(0), 0))
+            .toList();
+    return store(job, 0, PartPlan.create(engine, parts));
+  }
+
+  @Internal
+  @Override
+  public void runPart(RestoreJob job, RestorePart from, PartReports reports) throws IOException {
+    TableDescriptor table = loading(job);
+    if (table == null) {
+      throw new PermanentFailure("table " + job.tableName() + " was deleted");
+    }
+    TimeSlice slice = new TimeSlice(service, reports::isContended);
+    Checkpoints checkpoints =
+        (items, last) -> {
+          byte[] after = last == null ? from.after() : last.key();
+          reports.report(new RestorePart(from.range(), after, items), last == null);
+          if (last == null) {
+            LOGGER.info("Restored a part of table {} with {} items", table.name(), items);
+          }
+          return !slice.isOver();
+        };
+    var _ =
+        unlessReplaced(
+            job,
+            () -> {
+              Rows rows =
+                  service.archives().items(job.archiveId(), job.time(), from.range(), from.after());
+              slice.resumed();
+              return load(table, rows, from.items(), checkpoints);
+            });
   }
 
   /**
    * Another database does not know that its files are being read, and deletes them after a merge.
    * The job then continues at its checkpoint with the new files.
    */
-  private long loadUnlessReplaced(RestoreJob job, TableDescriptor table) throws IOException {
+  private long unlessReplaced(RestoreJob job, BackupService.Call<Long> reading) throws IOException {
     Archives archives = service.archives();
     Manifest before =
         archives.own(job.archiveId()) == null ? archives.foreign(job.archiveId()) : null;
     try {
-      return load(job, table);
+      return reading.call();
     } catch (PermanentFailure failure) {
       Manifest after = before == null ? null : archives.foreign(job.archiveId());
       if (before != null
@@ -202,7 +308,32 @@ public final class Restores implements JobType<RestoreJob> {
     }
   }
 
-  private long load(RestoreJob job, TableDescriptor table) throws IOException {
+  private interface Checkpoints {
+    /**
+     * Takes the durable items and the last row, which is null at the end. Returns false to stop.
+     */
+    boolean reached(long items, @Nullable Row last) throws IOException;
+  }
+
+  /** Loads a job without a plan, as one part. */
+  private long loadAll(RestoreJob job, TableDescriptor table) throws IOException {
+    Bookmark bookmark = new Bookmark(engine, job.id());
+    Rows all = service.archives().items(job.archiveId(), job.time());
+    return load(
+        table,
+        bookmark.resume(job.loadedItems(), all),
+        job.loadedItems(),
+        (items, last) -> {
+          store(job, items, null);
+          if (last != null) {
+            bookmark.save(items, last);
+          }
+          return true;
+        });
+  }
+
+  private long load(TableDescriptor table, Rows rows, long loaded, Checkpoints checkpoints)
+      throws IOException {
     ItemLoader<String> loader =
         engine.loader(
             table,
@@ -212,9 +343,7 @@ public final class Restores implements JobType<RestoreJob> {
                 throw new PermanentFailure("table " + name + ": " + refused.error().message());
               }
             });
-    Bookmark bookmark = new Bookmark(engine, job.id());
-    long items = job.loadedItems();
-    Rows rows = bookmark.resume(items, service.archives().items(job.archiveId(), job.time()));
+    long items = loaded;
     long bytes = 0;
     for (Row row = rows.next(); row != null; row = rows.next()) {
       Item item = Objects.requireNonNull(row.newImage());
@@ -227,13 +356,14 @@ public final class Restores implements JobType<RestoreJob> {
       bytes += item.size();
       if (bytes >= CHECKPOINT_BYTES) {
         loader.flush();
-        store(job, items, 0, null);
-        bookmark.save(items, row);
+        if (!checkpoints.reached(items, row)) {
+          return items;
+        }
         bytes = 0;
       }
     }
     loader.flush();
-    store(job, items, 0, null);
+    var _ = checkpoints.reached(items, null);
     return items;
   }
 
@@ -261,9 +391,32 @@ public final class Restores implements JobType<RestoreJob> {
     return derived;
   }
 
-  private void store(RestoreJob job, long loaded, long ended, @Nullable String failure)
+  /** Stores progress and the next plan, unless another coordinator has changed the plan. */
+  private RestoreJob store(RestoreJob job, long loaded, @Nullable PartPlan plan)
       throws IOException {
-    service.records(this).update(job.id(), present -> present.with(loaded, ended, failure));
+    return service
+        .records(this)
+        .update(
+            job.id(),
+            present -> {
+              if (!Objects.equals(present.plan(), job.plan())) {
+                throw new IOException("another node has continued job " + job.id());
+              }
+              return present.with(loaded, 0, null, plan);
+            });
+  }
+
+  private void storeEnd(RestoreJob job, long loaded, @Nullable String failure) throws IOException {
+    long now = engine.serviceClock().wallMillis();
+    service.records(this).update(job.id(), present -> present.with(loaded, now, failure, null));
+    deleteParts(job);
+  }
+
+  private void deleteParts(RestoreJob job) throws IOException {
+    PartPlan plan = job.plan();
+    if (plan != null) {
+      plan.delete(engine);
+    }
   }
 
   @Override
@@ -273,10 +426,6 @@ public final class Restores implements JobType<RestoreJob> {
     if (table != null) {
       engine.loads().abort(table);
     }
-    store(
-        job,
-        job.loadedItems(),
-        engine.serviceClock().wallMillis(),
-        String.valueOf(cause.getMessage()));
+    storeEnd(job, job.loadedItems(), String.valueOf(cause.getMessage()));
   }
 }

@@ -2,8 +2,10 @@ package dev.partita.backup.transfer;
 
 import dev.partita.backup.BackupService;
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when a long job yields its thread to others. A job that resumes must skip what it has
@@ -13,13 +15,19 @@ public final class TimeSlice {
   private static final long NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
   private static final int WORK_PER_SKIP = 20;
 
-  private final BackupService service;
+  private final BooleanSupplier isContended;
   private final Clock clock;
   private final long startNanos;
   private long nanos = NANOS_MIN;
 
   public TimeSlice(BackupService service) throws IOException {
-    this.service = service;
+    this(service, () -> service.jobsHere() > 1);
+  }
+
+  /** A slice that ends only while {@code isContended}. */
+  @Internal
+  public TimeSlice(BackupService service, BooleanSupplier isContended) {
+    this.isContended = isContended;
     clock = service.engine().clock();
     startNanos = clock.monotonicNanos();
   }
@@ -30,6 +38,6 @@ public final class TimeSlice {
   }
 
   public boolean isOver() {
-    return clock.monotonicNanos() - startNanos > nanos && service.jobsHere() > 1;
+    return clock.monotonicNanos() - startNanos > nanos && isContended.getAsBoolean();
   }
 }

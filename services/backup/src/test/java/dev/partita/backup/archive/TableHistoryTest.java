@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.parts.HashRange;
 import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
+import dev.partita.storage.format.ItemKeyFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,12 +23,15 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 class TableHistoryTest {
   private final NavigableMap<String, byte[]> objects = new TreeMap<>();
+  private final Set<String> opened = ConcurrentHashMap.newKeySet();
   private final ArchiveFiles files = new ArchiveFiles(new MemoryStore(), "01796115600250-5f0c11ab");
 
   private final class MemoryStore implements ObjectStore {
@@ -39,6 +44,7 @@ class TableHistoryTest {
     @Override
     public byte[] read(String key, long offset, int length) throws IOException {
       byte[] all = objects.get(key);
+      opened.add(key);
       if (all == null) {
         throw new ObjectStoreException(ObjectStoreException.Reason.NO_SUCH_KEY, "absent");
       }
@@ -79,6 +85,28 @@ class TableHistoryTest {
       writer.add(row);
     }
     return writer.flush();
+  }
+
+  @Test
+  @Tag("slow")
+  void aRangeReadsOnlyItsOwnFilesAndThoseOfItsSearch() throws IOException {
+    Item large = item("x".repeat(300_000));
+    RunWriter writer = new RunWriter(files);
+    for (long hash = 0; hash < 448; hash++) {
+      writer.add(new Row(Arrays.copyOf(ItemKeyFormat.hashBoundary(0, hash), 15), large));
+    }
+    Run run = writer.flush();
+    assertEquals(32, run.files());
+    Timeline timeline =
+        new Timeline(1, 1, List.of(new Timeline.Base(0, 1, List.of(run))), List.of(), null);
+    HashRange range = new HashRange(200, 229, 200);
+    Rows rows = TableHistory.at(files, timeline, 1, range).after(range.start(0));
+    for (long hash = 200; hash <= 229; hash++) {
+      assertEquals(hash, ItemKeyFormat.hashOf(rows.next().key()));
+    }
+    assertNull(rows.next());
+    // Five steps of the search, three files of the range, and two that are read ahead.
+    assertTrue(opened.size() <= 10, opened::toString);
   }
 
   private static Map<Integer, Item> read(Rows rows) throws IOException {

@@ -1,0 +1,179 @@
+package dev.partita.backup.archiver;
+
+import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.job.Records;
+import dev.partita.backup.parts.DividedJob;
+import dev.partita.backup.parts.HashRange;
+import dev.partita.backup.parts.PartHost;
+import dev.partita.backup.parts.PartPlan;
+import dev.partita.base.Internal;
+import dev.partita.engine.feed.TableFeed;
+import dev.partita.engine.task.Ownership;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a base in parts, on the leaders of the table's groups. Until all are finished, the
+ * manifest has only a {@linkplain Timeline.Scan#isDivided marker}, so older builds can read it.
+ */
+@Internal
+public final class DividedScan implements AutoCloseable {
+  static final long POLL_MILLIS = 200;
+
+  /** A manifest must fit in an item, and a run takes about 130 bytes of it. */
+  private static final int BASE_RUNS_MAX = 1_000;
+
+  /** A new base takes this share of the runs that are left, so that later ones get some too. */
+  private static final int SHARE = 4;
+
+  /** The record of a scan, under its archive's id and its prefix. */
+  record Stored(PartPlan plan, long items) {}
+
+  private final EngineAccess engine;
+  private final ArchiveWriter writer;
+  private final TableFeed feed;
+  private final Timeline.Scan scan;
+  private final String key;
+  private @Nullable DividedJob<ScanPart.Position> parts;
+
+  private DividedScan(
+      EngineAccess engine, ArchiveWriter writer, TableFeed feed, Timeline.Scan scan) {
+    this.engine = engine;
+    this.writer = writer;
+    this.feed = feed;
+    this.scan = scan;
+    this.key = key(writer.files().id(), scan);
+  }
+
+  private static String key(String id, Timeline.Scan scan) {
+    return id + "/" + scan.runPrefix();
+  }
+
+  private static Records<Stored> records(EngineAccess engine) {
+    return new Records<>(
+        engine.systemTable(), PartHost.SCAN, Stored.class, each -> each.plan.expiresSecond());
+  }
+
+  /** How many items the unfinished base of an archive has, whether it is divided or not. */
+  public static long items(EngineAccess engine, String id, Timeline.Scan scan) throws IOException {
+    Stored stored = scan.isDivided() ? records(engine).find(key(id, scan)) : null;
+    return stored == null ? rows(scan.parts()) : stored.items;
+  }
+
+  private static long rows(List<Run> runs) {
+    return runs.stream().mapToLong(Run::rows).sum();
+  }
+
+  /** Starts a base or continues the stored one; null if it is one for {@link BaseScan}. */
+  static @Nullable DividedScan start(
+      OwnedArchives archiver, ArchiveWriter writer, TableFeed feed, Manifest manifest)
+      throws IOException {
+    PartHost host = archiver.archives().partHost();
+    Timeline timeline = manifest.timeline();
+    Timeline.Scan scan = timeline.scan();
+    if (host == null
+        || (scan == null
+            ? !host.divides(manifest.table().itemBytes()) || ranges(feed, timeline).size() == 1
+            : !scan.isDivided())) {
+      return null;
+    }
+    if (scan == null) {
+      Timeline.Scan marker = BaseScan.first(timeline);
+      writer.change(present -> present.with(marker));
+      scan = marker;
+    }
+    DividedScan divided = new DividedScan(archiver.engine(), writer, feed, scan);
+    divided.resume(host, timeline, archiver.ownership());
+    return divided;
+  }
+
+  private static List<HashRange> ranges(TableFeed feed, Timeline timeline) {
+    int used = timeline.bases().stream().mapToInt(base -> base.parts().size()).sum();
+    return HashRange.of(feed.table(), Math.max(1, (BASE_RUNS_MAX - used) / SHARE));
+  }
+
+  private void resume(PartHost host, Timeline timeline, Ownership ownership) throws IOException {
+    int tableId = feed.table().tableId();
+    Stored stored = records(engine).find(key);
+    if (stored == null) {
+      List<ScanPart.Position> all = new ArrayList<>();
+      for (HashRange range : ranges(feed, timeline)) {
+        all.add(new ScanPart.Position(range, scan.runPrefix(), List.of(), range.start(tableId)));
+      }
+      stored = new Stored(PartPlan.create(engine, all), 0);
+      if (!records(engine).insert(key, stored)) {
+        throw new IOException("another node has started the scan " + key);
+      }
+    }
+    PartPlan plan = stored.plan;
+    try {
+      parts =
+          host.start(
+              new DividedJob.Description<>(
+                  PartHost.SCAN,
+                  writer.files().id(),
+                  tableId,
+                  plan,
+                  ScanPart.Position.class,
+                  (positions, finished) -> stored(plan, positions, finished)),
+              ownership);
+    } catch (PermanentFailure lost) {
+      throw startAgain(plan, lost);
+    }
+  }
+
+  /** True when the base is complete. After a failure, close this scan and start another. */
+  boolean advance() throws IOException {
+    return Objects.requireNonNull(parts).advance();
+  }
+
+  private void stored(PartPlan plan, List<ScanPart.Position> positions, boolean finished)
+      throws IOException {
+    List<Run> runs = positions.stream().flatMap(each -> each.runs().stream()).toList();
+    if (!finished) {
+      records(engine)
+          .update(
+              key, present -> present.plan.equals(plan) ? new Stored(plan, rows(runs)) : present);
+      return;
+    }
+    try {
+      if (runs.size() > BASE_RUNS_MAX) {
+        throw new PermanentFailure("its parts were interrupted too often");
+      }
+      writer.files().checkPresent(runs);
+    } catch (PermanentFailure unusable) {
+      throw startAgain(plan, unusable);
+    }
+    Timeline.Base base = new Timeline.Base(scan.start(), feed.cut(), runs);
+    // Changes only an open archive: a worker deletes its run from any other that does not name it.
+    writer.append(List.of(), manifest -> manifest.with(manifest.timeline().with(base)));
+    forget(plan);
+  }
+
+  private IOException startAgain(PartPlan plan, PermanentFailure reason) throws IOException {
+    // Fails if the next owner has continued the scan.
+    writer.record(UnaryOperator.identity());
+    forget(plan);
+    return new IOException("restarting the scan " + key + ": " + reason.getMessage(), reason);
+  }
+
+  private void forget(PartPlan plan) throws IOException {
+    records(engine).delete(key);
+    plan.delete(engine);
+  }
+
+  @Override
+  public void close() {
+    if (parts != null) {
+      parts.close();
+    }
+  }
+}
