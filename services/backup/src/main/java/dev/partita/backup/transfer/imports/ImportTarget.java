@@ -29,15 +29,24 @@ final class ImportTarget implements LoadTarget {
 
   record LogEntry(Pointer itemS3Pointer, String importArn, List<String> errorMessages) {}
 
+  interface Checkpoints {
+    void reached(LoadProgress progress) throws IOException;
+  }
+
   private final Imports imports;
-  private final TableDescriptor table;
+  private final Checkpoints checkpoints;
   private final ItemLoader<Origin> loader;
-  private ImportJob job;
+  private final ImportJob job;
   private long errors;
 
-  ImportTarget(Imports imports, EngineAccess engine, ImportJob job, TableDescriptor table) {
+  ImportTarget(
+      Imports imports,
+      EngineAccess engine,
+      ImportJob job,
+      TableDescriptor table,
+      Checkpoints checkpoints) {
     this.imports = imports;
-    this.table = table;
+    this.checkpoints = checkpoints;
     this.job = job;
     this.errors = job.progress().failed();
     this.loader =
@@ -80,7 +89,7 @@ final class ImportTarget implements LoadTarget {
   @Override
   public boolean checkpoint(LoadProgress progress) throws IOException {
     loader.flush();
-    job = imports.checkpoint(job, table, progress);
+    checkpoints.reached(progress);
     return true;
   }
 }

@@ -5,23 +5,32 @@ import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.Records;
+import dev.partita.backup.job.RunningParts;
+import dev.partita.backup.parts.DividedJob;
+import dev.partita.backup.parts.DivisibleJobType;
+import dev.partita.backup.parts.PartPlan;
+import dev.partita.backup.parts.PartReports;
 import dev.partita.backup.transfer.Failure;
 import dev.partita.backup.transfer.JobCaller;
 import dev.partita.backup.transfer.JobState;
 import dev.partita.backup.transfer.PageRequest;
 import dev.partita.backup.transfer.S3Location;
 import dev.partita.backup.transfer.TableArn;
+import dev.partita.backup.transfer.TimeSlice;
 import dev.partita.backup.transfer.TransferJobs;
 import dev.partita.backup.transfer.TransferOperation;
 import dev.partita.backup.transfer.load.InputObjects;
 import dev.partita.backup.transfer.load.LoadInput;
 import dev.partita.backup.transfer.load.LoadPass;
 import dev.partita.backup.transfer.load.LoadProgress;
+import dev.partita.base.Internal;
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.operation.OperationErrors;
 import dev.partita.engine.router.ServerIdentity;
+import dev.partita.engine.task.Ownership;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
@@ -29,11 +38,18 @@ import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The import operations and their jobs. */
-public final class Imports extends TransferJobs<ImportJob> {
+public final class Imports extends TransferJobs<ImportJob>
+    implements DivisibleJobType<ImportJob, ImportPart> {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Imports.class);
+
   private static final int RUNNING_MAX = 50;
 
   /** Longer than a client token is valid. */
@@ -87,7 +103,8 @@ public final class Imports extends TransferJobs<ImportJob> {
     String id = JobIds.next(now);
     JobCaller.store(service, id, context);
     TableDescriptor table = engine.loads().create(request.table(), new TableLoad(id), 0);
-    ImportJob job = new ImportJob(JobState.started(id, table, now), request, LoadProgress.NONE, 0);
+    ImportJob job =
+        new ImportJob(JobState.started(id, table, now), request, LoadProgress.NONE, 0, null);
     if (request.clientToken() == null) {
       return response(launch(job, null));
     }
@@ -176,17 +193,22 @@ public final class Imports extends TransferJobs<ImportJob> {
   }
 
   @Override
-  public void run(ImportJob job) throws IOException {
+  public void run(ImportJob stored) throws IOException {
+    // Dividing may have stored the listing.
+    ImportJob job =
+        service.parts().isDistributed()
+            ? Objects.requireNonNullElse(service.records(this).find(stored.id()), stored)
+            : stored;
     TableDescriptor table = engine.catalog().find(job.state().tableId());
     LoadProgress progress = job.progress();
     if (table != null && table.derived().load() != null) {
-      if (job.tableItems() > 0 && engine.loads().itemCount(table) < job.tableItems()) {
-        // Without fsync, a crash can lose items that the checkpoint counts.
-        checkpoint(job, table, LoadProgress.start(progress.listing()));
+      if (hasLostItems(job, table)) {
+        new Stored(job, table).startAgain();
       } else if (progress.hasFinished()) {
         engine.loads().finish(table);
-      } else {
-        ImportTarget target = new ImportTarget(this, engine, job, table);
+      } else if (job.plan() == null) {
+        ImportTarget target =
+            new ImportTarget(this, engine, job, table, new Stored(job, table)::checkpoint);
         new LoadPass(service, job.state(), job.request().input(), table, progress, target).run();
       }
     } else if (table == null || table.status() == TableStatus.DELETING || !progress.hasFinished()) {
@@ -196,16 +218,131 @@ public final class Imports extends TransferJobs<ImportJob> {
     }
   }
 
-  ImportJob checkpoint(ImportJob job, TableDescriptor table, LoadProgress progress)
-      throws IOException {
-    long items =
-        progress.total().records() == progress.failed() ? 0 : engine.loads().itemCount(table);
-    return update(
-        job,
-        present -> {
-          present.checkCurrent(present.progress(), job.progress());
-          return new ImportJob(present.state(), present.request(), progress, items);
-        });
+  /** Without fsync, a crash can lose items that the checkpoint counts. */
+  private boolean hasLostItems(ImportJob job, TableDescriptor table) throws IOException {
+    return job.tableItems() > 0 && engine.loads().itemCount(table) < job.tableItems();
+  }
+
+  /** The record of a job as its coordinator has last stored it. */
+  private final class Stored {
+    private final TableDescriptor table;
+    private ImportJob job;
+
+    Stored(ImportJob job, TableDescriptor table) {
+      this.job = job;
+      this.table = table;
+    }
+
+    void checkpoint(LoadProgress progress) throws IOException {
+      store(progress, job.plan());
+    }
+
+    void startAgain() throws IOException {
+      PartPlan plan = job.plan();
+      store(LoadProgress.start(job.progress().listing()), null);
+      if (plan != null) {
+        plan.delete(engine);
+      }
+    }
+
+    void store(LoadProgress progress, @Nullable PartPlan plan) throws IOException {
+      ImportJob before = job;
+      long items =
+          progress.total().records() == progress.failed()
+              ? 0
+              : engine.loads().itemCount(current(table));
+      job =
+          update(
+              before,
+              present -> {
+                present.checkCurrent(present.progress(), before.progress());
+                present.checkCurrent(
+                    Optional.ofNullable(present.plan()), Optional.ofNullable(before.plan()));
+                return new ImportJob(present.state(), present.request(), progress, items, plan);
+              });
+    }
+  }
+
+  /** The partitions of a table may change while it is loaded. */
+  private TableDescriptor current(TableDescriptor table) {
+    return Objects.requireNonNullElse(engine.catalog().find(table.tableId()), table);
+  }
+
+  @Internal
+  @Override
+  public Class<ImportPart> checkpointType() {
+    return ImportPart.class;
+  }
+
+  @Internal
+  @Override
+  public @Nullable RunningParts divide(ImportJob job, Ownership ownership) throws IOException {
+    TableDescriptor table = engine.catalog().find(job.state().tableId());
+    if (table == null || table.derived().load() == null || job.progress().hasFinished()) {
+      return null;
+    }
+    Stored stored = new Stored(job, table);
+    if (job.plan() == null
+        && job.progress().equals(LoadProgress.start(job.progress().listing()))
+        && service.parts().isDistributed()) {
+      plan(stored);
+    }
+    PartPlan plan = stored.job.plan();
+    if (plan == null || hasLostItems(job, table)) {
+      return null;
+    }
+    DividedJob.Listener<ImportPart> listener =
+        (parts, _) -> {
+          if (hasLostItems(stored.job, current(table))) {
+            throw new IOException("table " + table.name() + " has lost items; restarting its load");
+          }
+          stored.checkpoint(ImportPart.sum(parts));
+        };
+    return service
+        .parts()
+        .start(
+            new DividedJob.Description<>(
+                kind(), job.id(), table.tableId(), plan, ImportPart.class, listener),
+            ownership);
+  }
+
+  /** Lists the input of a job that has not begun, and divides it if that is worthwhile. */
+  private void plan(Stored stored) throws IOException {
+    InputObjects objects = new InputObjects(service, stored.job.state());
+    LoadProgress.Listing listing = stored.job.progress().listing();
+    if (listing == null) {
+      listing = objects.list(stored.job.request().input());
+      stored.checkpoint(LoadProgress.start(listing));
+    }
+    if (service.parts().divides(listing.bytes())) {
+      LoadProgress listed = LoadProgress.start(listing);
+      stored.store(
+          listed, PartPlan.create(engine, ImportPart.divide(stored.table, objects, listed)));
+    }
+  }
+
+  @Internal
+  @Override
+  public void runPart(ImportJob job, ImportPart from, PartReports reports) throws IOException {
+    TableDescriptor table = engine.catalog().find(job.state().tableId());
+    if (table == null || table.derived().load() == null) {
+      throw OperationErrors.tableNotFound(job.state().tableName());
+    }
+    ImportTarget.Checkpoints checkpoints =
+        progress -> {
+          boolean finished = progress.object() == from.end();
+          reports.report(
+              new ImportPart(from.location(), from.first(), from.end(), progress), finished);
+          if (finished) {
+            LOGGER.info(
+                "Imported a part of table {} with {} records",
+                table.name(),
+                progress.total().records());
+          }
+        };
+    ImportTarget target = new ImportTarget(this, engine, job, table, checkpoints);
+    new LoadPass(service, job.state(), job.request().input(), table, from.progress(), target)
+        .runPart(from.end(), new TimeSlice(service, reports::isContended));
   }
 
   @Override
@@ -226,7 +363,12 @@ public final class Imports extends TransferJobs<ImportJob> {
                 present.state().ended(now(), failure),
                 present.request(),
                 present.progress(),
-                present.tableItems()));
+                present.tableItems(),
+                null));
     new InputObjects(service, job.state()).delete(job.progress());
+    PartPlan plan = job.plan();
+    if (plan != null) {
+      plan.delete(engine);
+    }
   }
 }

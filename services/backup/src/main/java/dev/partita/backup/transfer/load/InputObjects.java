@@ -5,8 +5,10 @@ import dev.partita.backup.job.JobIds;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.transfer.Failure;
+import dev.partita.backup.transfer.JobCaller;
 import dev.partita.backup.transfer.JobParts;
 import dev.partita.backup.transfer.JobState;
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +49,14 @@ public final class InputObjects {
     return pages(Objects.requireNonNull(listing).id());
   }
 
-  LoadProgress.Listing list(ObjectStore store, String prefix) throws IOException {
+  /** Lists and stores the input of a job. */
+  @Internal
+  public LoadProgress.Listing list(LoadInput input) throws IOException {
+    return list(new JobCaller(service, job).open(input.source()), input);
+  }
+
+  LoadProgress.Listing list(ObjectStore store, LoadInput input) throws IOException {
+    String prefix = Objects.requireNonNullElse(input.source().prefix(), "");
     String id = JobIds.next(job.startedMillis());
     JobParts<Page> pages = pages(id);
     List<ObjectStore.Entry> page = new ArrayList<>();

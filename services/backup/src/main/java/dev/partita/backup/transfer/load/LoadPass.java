@@ -9,6 +9,7 @@ import dev.partita.backup.transfer.load.LoadProgress.Amount;
 import dev.partita.backup.transfer.load.LoadProgress.ObjectResult;
 import dev.partita.backup.transfer.load.LoadTarget.Origin;
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.engine.group.ItemWrite;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.TableDescriptor;
@@ -27,7 +28,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -43,11 +43,13 @@ public final class LoadPass {
   private final ObjectStore store;
   private final InputObjects objects;
   private final Clock clock;
-  private final TimeSlice slice;
+  private TimeSlice slice;
   private final ExpressionCompiler expressions = new ExpressionCompiler(CACHED_EXPRESSIONS);
   private final List<ObjectResult> results;
   private LoadProgress.@Nullable Listing listing;
   private int object;
+  private int end = Integer.MAX_VALUE;
+  private boolean keepsResults = true;
   private Amount done;
   private Amount current;
   private long failed;
@@ -80,13 +82,22 @@ public final class LoadPass {
     checkpointNanos = clock.monotonicNanos();
   }
 
+  /** Runs a part of a listed load, which stops before an object and keeps no results. */
+  @Internal
+  public void runPart(int endObject, TimeSlice sliceOfPart) throws IOException {
+    end = endObject;
+    keepsResults = false;
+    slice = sliceOfPart;
+    run();
+  }
+
   /** Runs once. All progress is stored when it returns. */
   public void run() throws IOException {
     if (listing == null) {
-      listing = objects.list(store, Objects.requireNonNullElse(input.source().prefix(), ""));
+      listing = objects.list(store, input);
       checkpoint();
     }
-    while (!stopped && object < listing.objects()) {
+    while (!stopped && object < Math.min(end, listing.objects())) {
       readPage(object / InputObjects.PAGE_OBJECTS);
     }
     if (!stopped) {
@@ -96,7 +107,8 @@ public final class LoadPass {
 
   private void readPage(int number) throws IOException {
     List<ObjectStore.Entry> page = objects.pages(listing).get(number).objects();
-    for (int index = results.size(); index < page.size() && !stopped; index++) {
+    int first = object % InputObjects.PAGE_OBJECTS;
+    for (int index = first; index < page.size() && object < end && !stopped; index++) {
       read(page.get(index));
       if (results.size() == InputObjects.PAGE_OBJECTS) {
         objects.pages(listing).put(number, new InputObjects.Page(page, results));
@@ -169,7 +181,9 @@ public final class LoadPass {
     object++;
     done = done.plus(amount);
     current = Amount.ZERO;
-    results.add(result);
+    if (keepsResults) {
+      results.add(result);
+    }
   }
 
   private void process(Origin origin, FileRecord record) throws IOException {

@@ -1,5 +1,6 @@
 package dev.partita.backup.transfer.load;
 
+import dev.partita.base.Internal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,25 @@ public record LoadProgress(
 
   public static LoadProgress start(@Nullable Listing listing) {
     return new LoadProgress(listing, 0, Amount.ZERO, Amount.ZERO, 0, false, List.of());
+  }
+
+  /** The same with another number of objects that are done. */
+  @Internal
+  public LoadProgress at(int objects) {
+    return new LoadProgress(listing, objects, done, current, failed, undecompressable, results);
+  }
+
+  /** The sum of two parts of a load. It cannot be resumed. */
+  @Internal
+  public LoadProgress plus(LoadProgress other) {
+    return new LoadProgress(
+        listing,
+        object + other.object,
+        total().plus(other.total()),
+        Amount.ZERO,
+        failed + other.failed,
+        undecompressable || other.undecompressable,
+        List.of());
   }
 
   public Amount total() {
