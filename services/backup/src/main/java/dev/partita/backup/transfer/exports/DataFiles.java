@@ -1,7 +1,6 @@
 package dev.partita.backup.transfer.exports;
 
 import dev.partita.backup.BackupService;
-import dev.partita.backup.archive.Bookmark;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Rows;
 import dev.partita.backup.transfer.FileFormat;
@@ -23,10 +22,14 @@ final class DataFiles implements AutoCloseable {
   /** With a selective filter, this bound on the input keeps checkpoints regular. */
   private static final long FILE_INPUT_BYTES = 1L << 30;
 
-  /** A file, valid until the next is made, and the progress once it is stored. */
-  record Encoded(OutputBuffer content, ExportJob.Progress progress) {}
+  /**
+   * A file, valid until the next is made, and the progress once it is stored.
+   *
+   * @param last the last row that it covers; null if there are no rows
+   */
+  record Encoded(OutputBuffer content, ExportJob.Progress progress, @Nullable Row last) {}
 
-  private final Bookmark bookmark;
+  private final boolean needsFile;
   private final Rows source;
   private final KeySchema keys;
   private final ExportRequest.@Nullable Incremental incremental;
@@ -41,37 +44,34 @@ final class DataFiles implements AutoCloseable {
   private @Nullable Row last;
   private @Nullable Row next;
 
-  DataFiles(ExportJob job, BackupService service) throws IOException {
-    ExportPeriod period = job.period();
+  /**
+   * The files of the rows that follow a checkpoint.
+   *
+   * @param needsFile whether to make an empty file if there are no rows at all
+   */
+  DataFiles(
+      ExportJob job, BackupService service, Rows source, ExportJob.Progress from, boolean needsFile)
+      throws IOException {
+    this.source = source;
+    this.needsFile = needsFile;
     FilterSpecification filter = job.request().filter();
     keys = KeySchema.of(job.keys());
     incremental = job.request().incremental();
     selection = filter == null ? FilterSpecification.Selection.ALL : filter.compile(keys);
     writer = job.request().format() == FileFormat.ION ? RecordWriter.ion() : RecordWriter.json();
     clock = service.engine().serviceClock();
-    bookmark = new Bookmark(service.engine(), job.id());
-    Rows all =
-        incremental == null
-            ? service.archives().items(period.archiveId(), period.to())
-            : service.archives().changes(period.archiveId(), period.from(), period.to());
-    files = job.progress().files();
-    rows = job.progress().rows();
-    items = job.progress().items();
-    bytes = job.progress().bytes();
-    source = bookmark.resume(rows, all);
+    files = from.files();
+    rows = from.rows();
+    items = from.items();
+    bytes = from.bytes();
     next = source.next();
   }
 
-  /** An export without items has one empty file. */
   boolean hasNext() {
-    return files == 0 || next != null;
+    return (needsFile && files == 0) || next != null;
   }
 
-  /** Call it once the progress of the previous file is stored. */
   Encoded next() throws IOException {
-    if (last != null) {
-      bookmark.save(rows, last);
-    }
     file.start();
     files++;
     long start = bytes;
@@ -80,7 +80,7 @@ final class DataFiles implements AutoCloseable {
       last = next;
       next = source.next();
     }
-    return new Encoded(file.finish(), new ExportJob.Progress(files, rows, items, bytes));
+    return new Encoded(file.finish(), new ExportJob.Progress(files, rows, items, bytes), last);
   }
 
   private void write(Row row) throws IOException {

@@ -1,17 +1,24 @@
 package dev.partita.backup.transfer.exports;
 
+import dev.partita.backup.parts.PartPlan;
 import dev.partita.backup.transfer.JobState;
 import dev.partita.backup.transfer.TransferJob;
 import dev.partita.model.KeyAttribute;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The stored state of an export. It does not need its table, which may be deleted meanwhile. */
+/**
+ * The stored state of an export. It does not need its table, which may be deleted meanwhile.
+ *
+ * @param plan null unless it is running in parts; {@code progress} is then their sum
+ */
 record ExportJob(
     JobState state,
     ExportRequest request,
     ExportPeriod period,
     List<KeyAttribute> keys,
-    Progress progress)
+    Progress progress,
+    @Nullable PartPlan plan)
     implements TransferJob {
   private static final long INCREMENTAL_BILLED_BYTES_MIN = 10_000_000;
 
@@ -21,7 +28,14 @@ record ExportJob(
    * @param rows read from the archive, before the filter
    * @param bytes the size of the items in those rows
    */
-  record Progress(int files, long rows, long items, long bytes) {}
+  record Progress(int files, long rows, long items, long bytes) {
+    static final Progress NONE = new Progress(0, 0, 0, 0);
+
+    Progress plus(Progress other) {
+      return new Progress(
+          files + other.files, rows + other.rows, items + other.items, bytes + other.bytes);
+    }
+  }
 
   @Override
   public String archiveId() {
@@ -34,7 +48,12 @@ record ExportJob(
   }
 
   ExportJob with(JobState newState, Progress newProgress) {
-    return new ExportJob(newState, request, period, keys, newProgress);
+    return new ExportJob(
+        newState, request, period, keys, newProgress, newState.hasEnded() ? null : plan);
+  }
+
+  ExportJob with(PartPlan parts) {
+    return new ExportJob(state, request, period, keys, progress, parts);
   }
 
   long billedBytes() {

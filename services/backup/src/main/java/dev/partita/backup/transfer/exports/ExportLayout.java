@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ final class ExportLayout {
 
   /** A line of manifest-files.json. */
   record DataFile(long itemCount, String md5Checksum, String etag, String dataFileS3Key) {}
+
+  /** The stored lines of one part. */
+  record Files(JobParts<DataFile> records, int count) {}
 
   private final ExportJob job;
   private final ExportRequest request;
@@ -45,11 +49,12 @@ final class ExportLayout {
     return folder + "manifest-summary.json";
   }
 
-  String dataKey(int number) {
+  /** The key of a file of a part, whose name is empty in a job without a plan. */
+  String dataKey(String part, int number) {
     StringBuilder key =
         new StringBuilder(request.incremental() == null ? folder : request.target().outputRoot())
             .append("data/");
-    byte[] hash = Digests.sha256(job.id() + "/" + number);
+    byte[] hash = Digests.sha256(job.id() + part + "/" + number);
     for (int index = 0; index < NAME_LENGTH; index++) {
       key.append(BASE32.charAt(hash[index] & 31));
     }
@@ -57,11 +62,13 @@ final class ExportLayout {
   }
 
   /** Writes the manifests of a job that has ended. The summary comes last: readers wait for it. */
-  void writeManifests(ObjectStore store, JobParts<DataFile> files, String arn, String tableArn)
+  void writeManifests(ObjectStore store, List<Files> files, String arn, String tableArn)
       throws IOException {
     OutputBuffer manifest = new OutputBuffer(1024);
-    for (int number = 0; number < job.progress().files(); number++) {
-      manifest.writeLine(files.get(number));
+    for (Files part : files) {
+      for (int number = 0; number < part.count; number++) {
+        manifest.writeLine(part.records.get(number));
+      }
     }
     upload(store, "manifest-files", manifest);
     manifest.clear();

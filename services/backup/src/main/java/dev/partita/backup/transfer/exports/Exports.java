@@ -5,7 +5,16 @@ import static dev.partita.backup.transfer.exports.ExportRequest.ExportType.FULL_
 import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
+import dev.partita.backup.archive.Bookmark;
+import dev.partita.backup.archive.Row;
+import dev.partita.backup.archive.Rows;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.RunningParts;
+import dev.partita.backup.parts.DividedJob;
+import dev.partita.backup.parts.DivisibleJobType;
+import dev.partita.backup.parts.HashRange;
+import dev.partita.backup.parts.PartPlan;
+import dev.partita.backup.parts.PartReports;
 import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.transfer.Failure;
@@ -17,19 +26,30 @@ import dev.partita.backup.transfer.TableArn;
 import dev.partita.backup.transfer.TimeSlice;
 import dev.partita.backup.transfer.TransferJobs;
 import dev.partita.backup.transfer.TransferOperation;
+import dev.partita.base.Internal;
+import dev.partita.base.arn.Arn;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.task.Ownership;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ErrorType;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The export operations and their jobs. */
-public final class Exports extends TransferJobs<ExportJob> {
+public final class Exports extends TransferJobs<ExportJob>
+    implements DivisibleJobType<ExportJob, ExportPart> {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Exports.class);
+
   private static final int RUNNING_MAX = 300;
 
   public Exports(BackupService service) {
@@ -88,11 +108,7 @@ public final class Exports extends TransferJobs<ExportJob> {
     JobCaller.store(service, state.id(), context);
     return launch(
         new ExportJob(
-            state,
-            request,
-            period,
-            table.keySchema().attributes(),
-            new ExportJob.Progress(0, 0, 0, 0)),
+            state, request, period, table.keySchema().attributes(), ExportJob.Progress.NONE, null),
         request.clientToken());
   }
 
@@ -171,24 +187,149 @@ public final class Exports extends TransferJobs<ExportJob> {
   @Override
   public void run(ExportJob stored) throws IOException {
     ExportJob job = stored;
-    ObjectStore store = new JobCaller(service, job.state()).open(job.request().target());
+    ObjectStore store = open(job);
     if (job.progress().files() == 0) {
       markStarted(store, new ExportLayout(job).startedKey());
     }
     TimeSlice slice = new TimeSlice(service);
-    try (DataFiles files = new DataFiles(job, service)) {
+    ExportPeriod period = job.period();
+    Rows all =
+        job.request().incremental() == null
+            ? service.archives().items(period.archiveId(), period.to())
+            : service.archives().changes(period.archiveId(), period.from(), period.to());
+    Bookmark bookmark = new Bookmark(engine, job.id());
+    Rows rows = bookmark.resume(job.progress().rows(), all);
+    try (DataFiles files =
+        new DataFiles(job, service, rows, job.progress(), /* needsFile= */ true)) {
       slice.resumed();
       while (files.hasNext()) {
         if (slice.isOver()) {
           return;
         }
-        job = upload(job, store, files.next());
+        DataFiles.Encoded file = files.next();
+        upload(job, "", job.progress(), store, file);
+        job = checkpoint(job, file.progress());
+        Row last = file.last();
+        if (last != null && files.hasNext()) {
+          bookmark.save(file.progress().rows(), last);
+        }
       }
     }
+    finish(job, store);
+  }
+
+  private ObjectStore open(ExportJob job) throws IOException {
+    return new JobCaller(service, job.state()).open(job.request().target());
+  }
+
+  private void finish(ExportJob job, ObjectStore store) throws IOException {
     long ended = now();
     new ExportLayout(job.with(job.state().ended(ended, null), job.progress()))
-        .writeManifests(store, parts(job), arn(job), tableArn(job));
+        .writeManifests(store, files(job), arn(job), tableArn(job));
     end(job, ended, null);
+  }
+
+  @Internal
+  @Override
+  public Class<ExportPart> checkpointType() {
+    return ExportPart.class;
+  }
+
+  @Internal
+  @Override
+  public @Nullable RunningParts divide(ExportJob stored, Ownership ownership) throws IOException {
+    ExportJob job = stored.plan() == null ? withPlan(stored) : stored;
+    PartPlan plan = job.plan();
+    if (plan == null) {
+      return null;
+    }
+    AtomicReference<ExportJob> last = new AtomicReference<>(job);
+    DividedJob.Listener<ExportPart> listener =
+        (parts, finished) -> {
+          ExportJob next = checkpoint(Objects.requireNonNull(last.get()), ExportPart.sum(parts));
+          last.set(next);
+          if (finished) {
+            finish(next, open(next));
+          }
+        };
+    return service
+        .parts()
+        .start(
+            new DividedJob.Description<>(
+                kind(), job.id(), job.state().tableId(), plan, ExportPart.class, listener),
+            ownership);
+  }
+
+  /** Divides a job that has not begun, if that is possible and worthwhile. */
+  private ExportJob withPlan(ExportJob job) throws IOException {
+    TableDescriptor table = engine.catalog().find(job.state().tableId());
+    if (table == null || job.progress().files() > 0 || !service.parts().isDistributed()) {
+      return job;
+    }
+    List<HashRange> ranges = HashRange.of(table, PartPlan.PARTS_MAX);
+    ExportPeriod period = job.period();
+    long from = job.request().incremental() == null ? period.to() : period.from();
+    if (ranges.size() == 1
+        || !service
+            .parts()
+            .divides(service.archives().checkedBytes(period.archiveId(), from, period.to()))) {
+      return job;
+    }
+    markStarted(open(job), new ExportLayout(job).startedKey());
+    List<ExportPart> parts = new ArrayList<>();
+    for (HashRange range : ranges) {
+      parts.add(new ExportPart(parts.size(), range, range.start(0), ExportJob.Progress.NONE));
+    }
+    PartPlan plan = PartPlan.create(engine, parts);
+    return update(
+        job,
+        present -> {
+          checkCurrent(present, job);
+          return present.with(plan);
+        });
+  }
+
+  @Internal
+  @Override
+  public void runPart(ExportJob job, ExportPart from, PartReports reports) throws IOException {
+    ObjectStore store = open(job);
+    TimeSlice slice = new TimeSlice(service, reports::isContended);
+    ExportPeriod period = job.period();
+    Rows rows =
+        job.request().incremental() == null
+            ? service.archives().items(period.archiveId(), period.to(), from.range(), from.after())
+            : service
+                .archives()
+                .changes(
+                    period.archiveId(), period.from(), period.to(), from.range(), from.after());
+    ExportPart part = from;
+    try (DataFiles files = new DataFiles(job, service, rows, from.progress(), from.number() == 0)) {
+      slice.resumed();
+      while (files.hasNext()) {
+        if (slice.isOver()) {
+          return;
+        }
+        DataFiles.Encoded file = files.next();
+        upload(job, name(part), part.progress(), store, file);
+        Row last = file.last();
+        part =
+            new ExportPart(
+                part.number(),
+                part.range(),
+                last == null ? part.after() : last.key(),
+                file.progress());
+        reports.report(part, /* finished= */ false);
+      }
+    }
+    reports.report(part, /* finished= */ true);
+    LOGGER.info(
+        "Exported a part of table {} with {} items",
+        job.state().tableName(),
+        part.progress().items());
+  }
+
+  private static String name(ExportPart part) {
+    return "/" + part.number();
   }
 
   private static void markStarted(ObjectStore store, String key) throws IOException {
@@ -207,26 +348,49 @@ public final class Exports extends TransferJobs<ExportJob> {
     }
   }
 
-  private ExportJob upload(ExportJob job, ObjectStore store, DataFiles.Encoded file)
+  private void upload(
+      ExportJob job,
+      String part,
+      ExportJob.Progress before,
+      ObjectStore store,
+      DataFiles.Encoded file)
       throws IOException {
-    ExportJob.Progress before = job.progress();
-    String key = new ExportLayout(job).dataKey(before.files());
+    String key = new ExportLayout(job).dataKey(part, before.files());
     String etag = file.content().upload(store, key);
-    parts(job)
+    lines(job, part)
         .put(
             before.files(),
             new ExportLayout.DataFile(
                 file.progress().items() - before.items(), file.content().md5(), etag, key));
+  }
+
+  private ExportJob checkpoint(ExportJob job, ExportJob.Progress progress) throws IOException {
     return update(
         job,
         present -> {
-          present.checkCurrent(present.progress(), before);
-          return present.with(present.state(), file.progress());
+          checkCurrent(present, job);
+          return present.with(present.state(), progress);
         });
   }
 
-  private JobParts<ExportLayout.DataFile> parts(ExportJob job) {
-    return new JobParts<>(service, job.state(), "export-files", ExportLayout.DataFile.class);
+  private static void checkCurrent(ExportJob present, ExportJob expected) throws IOException {
+    present.checkCurrent(present.progress(), expected.progress());
+    present.checkCurrent(Optional.ofNullable(present.plan()), Optional.ofNullable(expected.plan()));
+  }
+
+  private JobParts<ExportLayout.DataFile> lines(ExportJob job, String part) {
+    return new JobParts<>(service, job.state(), "export-files" + part, ExportLayout.DataFile.class);
+  }
+
+  /** The files that the stored checkpoints cover. */
+  private List<ExportLayout.Files> files(ExportJob job) throws IOException {
+    PartPlan plan = job.plan();
+    if (plan == null) {
+      return List.of(new ExportLayout.Files(lines(job, ""), job.progress().files()));
+    }
+    return plan.checkpoints(engine, ExportPart.class).stream()
+        .map(part -> new ExportLayout.Files(lines(job, name(part)), part.progress().files()))
+        .toList();
   }
 
   @Override
@@ -237,6 +401,12 @@ public final class Exports extends TransferJobs<ExportJob> {
   private void end(ExportJob job, long millis, @Nullable Failure failure) throws IOException {
     update(
         job, present -> present.with(present.state().ended(millis, failure), present.progress()));
-    parts(job).delete(job.progress().files());
+    for (ExportLayout.Files part : files(job)) {
+      part.records().delete(part.count());
+    }
+    PartPlan plan = job.plan();
+    if (plan != null) {
+      plan.delete(engine);
+    }
   }
 }
