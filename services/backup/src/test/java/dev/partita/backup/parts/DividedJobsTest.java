@@ -1,0 +1,180 @@
+package dev.partita.backup.parts;
+
+import static dev.partita.backup.parts.MemoryCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.backup.store.ObjectStoreException;
+import dev.partita.base.Formats;
+import dev.partita.engine.metadata.PartitionPlacement;
+import java.time.Duration;
+import java.util.LongSummaryStatistics;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Six nodes share each kind of job, and a part's failure ends it. */
+class DividedJobsTest {
+  private static final int NODES = 6;
+
+  @AutoClose private MemoryCluster cluster;
+  private BulkJobs jobs;
+
+  @BeforeEach
+  void start() throws Exception {
+    cluster = new MemoryCluster(NODES, Formats.CURRENT.newest());
+    jobs = new BulkJobs(cluster, 2 * NODES);
+    jobs.put(1_200, 1_500, _ -> true);
+  }
+
+  private void archive() throws Exception {
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    resetTraffic();
+  }
+
+  private void resetTraffic() {
+    IntStream.range(0, NODES).forEach(node -> cluster.traffic.set(node, 0));
+  }
+
+  private static void assertEven(LongStream byNode) {
+    LongSummaryStatistics bytes = byNode.summaryStatistics();
+    assertTrue(bytes.getMin() > 0 && bytes.getMax() <= 1.5 * bytes.getAverage(), bytes::toString);
+  }
+
+  private void assertEvenTraffic() {
+    assertEven(IntStream.range(0, NODES).mapToLong(cluster.traffic::get));
+  }
+
+  private void assertEvenCopy() {
+    assertEven(
+        cluster.table("copy").partitions().stream()
+            .collect(
+                Collectors.groupingBy(
+                    PartitionPlacement::group,
+                    Collectors.summingLong(
+                        each -> cluster.node.group(each).counters(each.partition()).itemCount())))
+            .values()
+            .stream()
+            .mapToLong(Long::longValue));
+    assertEquals(NODES, PartitionPlacement.byGroup(cluster.table("copy").partitions()).size());
+  }
+
+  @Test
+  void eachLeaderScansItsOwnPartitions() throws Exception {
+    jobs.setRecovery(true);
+    await(() -> jobs.timeline().isRestorable());
+    assertEvenTraffic();
+    assertEquals(2 * NODES, jobs.timeline().bases().getFirst().parts().size());
+    jobs.checkArchive();
+    await(() -> cluster.records(PartHost.SCAN).isEmpty());
+  }
+
+  @Test
+  void eachLeaderRestoresItsOwnRangesWithTheirChanges() throws Exception {
+    archive();
+    jobs.put(300, 1_500, _ -> true);
+    jobs.put(50, 10, _ -> true);
+    jobs.startRestore();
+    jobs.checkRestore();
+    assertEvenTraffic();
+    assertEvenCopy();
+  }
+
+  @Test
+  void theLeadersShareTheObjectsOfAnImport() throws Exception {
+    long bytes = jobs.writeInput(120);
+    jobs.startImport();
+    jobs.checkImport(120, bytes);
+    assertEvenTraffic();
+    assertEvenCopy();
+  }
+
+  @Test
+  void theLeadersShareAnExport() throws Exception {
+    archive();
+    jobs.startExport("");
+    jobs.checkExport();
+    assertEvenTraffic();
+  }
+
+  @Test
+  void anIncrementalExportHasEachChangeOnce() throws Exception {
+    archive();
+    cluster.node.serviceClock.shift(Duration.ofSeconds(5));
+    long from = cluster.node.serviceClock.wallMillis() / 1_000 - 1;
+    jobs.items.clear();
+    jobs.put(100, 10, _ -> true);
+    cluster.node.serviceClock.shift(Duration.ofMinutes(20));
+    // An export ends at the latest restorable time.
+    long written = cluster.service().engine().feed(cluster.table(BulkJobs.SOURCE)).cut();
+    await(() -> jobs.timeline().covers(written));
+    jobs.startExport(
+        ",'ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%d}"
+            .formatted(from));
+    jobs.checkExport();
+    assertTrue(
+        cluster.lake.objects.keySet().stream().filter(key -> key.endsWith(".gz")).count() > 1);
+  }
+
+  @Test
+  void aCorruptFileFailsARestoreWithItsName() throws Exception {
+    archive();
+    String key =
+        cluster.service().archives().files(jobs.archiveId()).keys(jobs.timeline().runs()).getLast();
+    cluster.archive.objects.get(key)[20] ^= 1;
+    jobs.startRestore();
+    await(() -> jobs.restore().endedMillis() != 0);
+    assertEquals(
+        "archive file " + key + " is corrupt: checksum mismatch at offset 0",
+        jobs.restore().failure());
+    await(() -> cluster.table("copy") == null);
+  }
+
+  @Test
+  void anImportFailsWithTheCodeOfItsLastPart() throws Exception {
+    jobs.writeInput(12);
+    cluster.hook =
+        (_, key, _) -> {
+          if (key.endsWith("0011")) {
+            throw new ObjectStoreException(ObjectStoreException.Reason.ACCESS_DENIED, "no " + key);
+          }
+        };
+    jobs.startImport();
+    String ended = jobs.awaitEnd();
+    assertEquals("S3AccessDenied", BulkJobs.member(ended, "FailureCode"));
+    assertEquals("no input/data/0011", BulkJobs.member(ended, "FailureMessage"));
+    assertNotEquals("0", BulkJobs.member(ended, "ProcessedItemCount"));
+    await(() -> cluster.table("copy") == null);
+  }
+
+  @Test
+  void aScanThatLosesAFileStartsAgain() throws Exception {
+    AtomicInteger files = new AtomicInteger();
+    cluster.hook =
+        (method, key, _) -> {
+          if (method.equals("PUT")
+              && key.startsWith("data/")
+              && files.incrementAndGet() == 2 * NODES) {
+            cluster.archive.objects.keySet().removeIf(each -> each.startsWith("data/"));
+          }
+        };
+    archive();
+    assertEquals(0, cluster.service().gaps().sum());
+    assertTrue(files.get() >= 4 * NODES);
+  }
+
+  @Test
+  void aSmallJobStaysOnItsCoordinator() throws Exception {
+    jobs.items.keySet().removeIf(key -> !key.endsWith("00"));
+    long bytes = jobs.writeInput(3);
+    jobs.startImport();
+    jobs.checkImport(3, bytes);
+    assertEquals(0, cluster.partMessages.get());
+  }
+}

@@ -1,0 +1,209 @@
+package dev.partita.backup.parts;
+
+import static dev.partita.backup.parts.MemoryCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.backup.archive.Timeline;
+import dev.partita.backup.archiver.DividedScan;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.parts.PartChannel;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Each kind of job is interrupted after a checkpoint in the middle of a part. The old attempt hangs
+ * in the object store, ignores its interrupt, and continues only after the job has ended. The first
+ * partition has nearly all data, and the leader of group 2 owns the table.
+ */
+@Tag("slow")
+class InterruptedJobsTest {
+  private static final int OWNER_GROUP = 2;
+
+  private final CompletableFuture<Void> hanging = new CompletableFuture<>();
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
+  private MemoryCluster cluster;
+  private BulkJobs jobs;
+
+  enum Fault {
+    WORKER,
+    COORDINATOR,
+    /** The job begins in the format before parts, and its next coordinator knows them. */
+    UPGRADE
+  }
+
+  private void start(Fault fault, int largeItems) throws Exception {
+    cluster = new MemoryCluster(2, PartChannel.FORMAT - (fault == Fault.UPGRADE ? 1 : 0));
+    jobs = new BulkJobs(cluster, 2);
+    jobs.put(largeItems, 400_000, hash -> hash >= 0);
+    jobs.put(100, 10, _ -> true);
+  }
+
+  @AfterEach
+  void stop() {
+    released.complete(null);
+    cluster.close();
+  }
+
+  /** The nth matching request hangs. */
+  private void hang(String method, String pattern, long bytesMin, int nth) {
+    AtomicInteger seen = new AtomicInteger();
+    cluster.hook =
+        (called, key, bytes) -> {
+          if (called.equals(method)
+              && key.matches(pattern)
+              && bytes >= bytesMin
+              && seen.incrementAndGet() == nth) {
+            hanging.complete(null);
+            released.join();
+          }
+        };
+  }
+
+  private void inject(Fault fault, int coordinatorGroup, String kind) throws Exception {
+    hanging.join();
+    if (fault == Fault.UPGRADE) {
+      assertFalse(cluster.records(kind).toString().contains("plan"));
+      cluster.node.catalog().useFormat(PartChannel.FORMAT);
+    } else {
+      assertTrue(cluster.records(kind).toString().contains("plan"));
+    }
+    cluster.traffic.set(0, 0);
+    cluster.traffic.set(1, 0);
+    TableDescriptor table = cluster.table(coordinatorGroup == 0 ? "copy" : BulkJobs.SOURCE);
+    int workerGroup = table.partitions().getFirst().group().value();
+    cluster.depose(fault == Fault.WORKER ? workerGroup : coordinatorGroup);
+    if (fault == Fault.UPGRADE) {
+      released.complete(null); // A coordinator's successor on the same node waits for it.
+    }
+  }
+
+  private void assertResumed(Fault fault, long bytesMax) {
+    assertEquals(fault == Fault.UPGRADE, cluster.partMessages.get() == 0);
+    long bytes = cluster.traffic.get(0) + cluster.traffic.get(1);
+    assertTrue(bytes < bytesMax, () -> bytes + " bytes after the fault");
+  }
+
+  private long scannedItems() throws IOException {
+    Timeline.Scan scan = jobs.timeline().scan();
+    return scan == null ? 0 : DividedScan.items(cluster.service().engine(), jobs.archiveId(), scan);
+  }
+
+  private void hangInSecondSlice() throws Exception {
+    hang("PUT", "data/.*/8", 0, 1);
+    jobs.setRecovery(true);
+    await(() -> scannedItems() > 80);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aScan(Fault fault) throws Exception {
+    start(fault, 100);
+    hangInSecondSlice();
+    // The scan has passed the first of these items, and not the last.
+    jobs.put(100, 10, _ -> true);
+    inject(fault, OWNER_GROUP, PartHost.SCAN);
+    await(() -> jobs.timeline().isRestorable());
+    assertResumed(fault, 16 << 20);
+    released.complete(null);
+    jobs.checkArchive();
+  }
+
+  @Test
+  void aLateFileOfADeletedArchiveIsDeleted() throws Exception {
+    start(Fault.WORKER, 100);
+    hangInSecondSlice();
+    hanging.join();
+    String id = jobs.archiveId();
+    jobs.setRecovery(false);
+    await(() -> cluster.service().archives().own(id) == null);
+    released.complete(null);
+    await(() -> cluster.archive.requests.stream().anyMatch(each -> each.matches("PUT data/.*/8")));
+    await(() -> cluster.archive.list("data/", null).isEmpty());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aRestore(Fault fault) throws Exception {
+    start(fault, 100);
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    // Only the part with the large items reads all of this file.
+    hang("GET", "data/.*/5", 1 << 20, 1);
+    jobs.startRestore();
+    await(() -> jobs.restore().loadedItems() > (fault == Fault.UPGRADE ? 0 : 60));
+    // The checkpoint is behind this file, and a search does not get to it.
+    String first =
+        cluster
+            .service()
+            .archives()
+            .files(jobs.archiveId())
+            .keys(jobs.timeline().runs())
+            .getFirst();
+    cluster.archive.objects.put(first, new byte[1]);
+    inject(fault, 0, "restore");
+    jobs.checkRestore();
+    assertEquals(fault == Fault.UPGRADE, cluster.partMessages.get() == 0);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anImport(Fault fault) throws Exception {
+    start(fault, 10);
+    long bytes = jobs.writeInput(10);
+    hang("OPEN", "input/data/0004", 0, 1);
+    MemoryCluster.Hook hangs = cluster.hook;
+    cluster.hook =
+        (method, key, size) -> {
+          if (key.endsWith("0003")) {
+            cluster.node.clock.advance(Duration.ofSeconds(2)); // A checkpoint is due.
+          }
+          hangs.before(method, key, size);
+        };
+    jobs.startImport();
+    await(() ->
+        Long.parseLong(BulkJobs.member(jobs.describe(), "ErrorCount"))
+            >= (fault == Fault.UPGRADE ? 4 : 9));
+    inject(fault, 0, "import");
+    jobs.checkImport(10, bytes);
+    assertResumed(fault, bytes);
+    assertEquals(1, Collections.frequency(cluster.lake.requests, "GET input/data/0000"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anExport(Fault fault) throws Exception {
+    start(fault, 40);
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    hang("PUT", ".*gz", 1 << 20, 2);
+    jobs.startExport("");
+    await(() ->
+        Long.parseLong(BulkJobs.member(cluster.records("export").getFirst(), "bytes")) > 8_000_000);
+    inject(fault, OWNER_GROUP, "export");
+    jobs.checkExport();
+    List<String> uploads =
+        cluster.lake.requests.stream().filter(each -> each.endsWith(".gz")).toList();
+    // Only the file that hangs may be uploaded twice.
+    assertTrue(uploads.size() <= Set.copyOf(uploads).size() + 1, uploads::toString);
+    assertEquals(fault == Fault.UPGRADE, cluster.partMessages.get() == 0);
+    if (fault != Fault.UPGRADE) {
+      released.complete(null);
+      await(() ->
+          cluster.lake.requests.stream().filter(each -> each.endsWith(".gz")).count()
+              > uploads.size());
+      jobs.checkExport();
+    }
+  }
+}

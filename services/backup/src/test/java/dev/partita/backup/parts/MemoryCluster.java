@@ -1,0 +1,310 @@
+package dev.partita.backup.parts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.partita.backup.BackupHost;
+import dev.partita.backup.BackupService;
+import dev.partita.backup.encryption.EncryptionSettings;
+import dev.partita.backup.features.Features;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.JobType;
+import dev.partita.backup.job.Records;
+import dev.partita.backup.job.Workers;
+import dev.partita.backup.restore.Restores;
+import dev.partita.backup.store.MemoryStore;
+import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStores;
+import dev.partita.backup.transfer.exports.Exports;
+import dev.partita.backup.transfer.imports.Imports;
+import dev.partita.base.NodeId;
+import dev.partita.base.RandomSource;
+import dev.partita.base.Transport;
+import dev.partita.engine.Engine;
+import dev.partita.engine.MemoryEngine;
+import dev.partita.engine.capacity.Capacities;
+import dev.partita.engine.cluster.PeerMessage;
+import dev.partita.engine.controlplane.TransitionDelay;
+import dev.partita.engine.group.Group;
+import dev.partita.engine.group.Groups;
+import dev.partita.engine.group.MemoryLog;
+import dev.partita.engine.group.ReplicationGroup;
+import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.membership.Membership;
+import dev.partita.engine.membership.Placement;
+import dev.partita.engine.metadata.MemoryNode;
+import dev.partita.engine.metadata.TableCatalog;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.owner.TableOwners;
+import dev.partita.engine.router.ServerIdentity;
+import dev.partita.engine.system.SystemTable;
+import dev.partita.protocol.JsonProtocol;
+import dev.partita.protocol.WireRequest;
+import dev.partita.protocol.WireResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+
+/**
+ * The backup services of several nodes over one engine in memory. Node 0 leads the metadata group,
+ * and node N at first leads group N + 1.
+ */
+final class MemoryCluster implements AutoCloseable {
+  final MemoryNode node;
+  final MemoryStore archive = new MemoryStore();
+  final MemoryStore lake = new MemoryStore();
+
+  /** By node, the bytes of data files and input objects that it has read or written. */
+  final AtomicLongArray traffic;
+
+  /** The requests for parts that nodes have sent. */
+  final AtomicInteger partMessages = new AtomicInteger();
+
+  /** Runs before each read or write of an object. */
+  volatile Hook hook = (_, _, _) -> {};
+
+  private final MemoryEngine memory;
+  private final SystemTable systemTable;
+  private final AtomicIntegerArray leaders;
+  private final List<BackupHost> hosts = new ArrayList<>();
+  private final Map<String, Transport.Receiver> receivers = new ConcurrentHashMap<>();
+  private final ScheduledExecutorService steps = Executors.newSingleThreadScheduledExecutor();
+  private final JsonProtocol protocol;
+
+  interface Hook {
+    void before(String method, String key, long bytes) throws IOException;
+  }
+
+  MemoryCluster(int nodes, int format) throws Exception {
+    node = new MemoryNode(nodes);
+    memory = new MemoryEngine(node, TransitionDelay.NONE);
+    traffic = new AtomicLongArray(nodes);
+    leaders = new AtomicIntegerArray(IntStream.range(0, nodes).toArray());
+    Placement all = new Placement(IntStream.range(0, nodes).mapToObj(MemoryCluster::id).toList());
+    Membership membership = Membership.NONE.writing(format);
+    for (int group = 1; group <= nodes; group++) {
+      membership = membership.with(group, all);
+    }
+    node.catalog().found(membership);
+    Engine engine = memory.engine();
+    systemTable = new SystemTable(engine, node.catalog(), memory.controlPlane, true);
+    for (int number = 0; number < nodes; number++) {
+      hosts.add(host(number, engine, all));
+    }
+    protocol = new JsonProtocol(engine, Features.operations(hosts.getFirst()));
+    hosts.forEach(BackupHost::start);
+    var _ =
+        steps.scheduleWithFixedDelay(
+            () -> node.scheduler.advance(Duration.ofMillis(1)), 0, 1, TimeUnit.MILLISECONDS);
+    service().prepare();
+  }
+
+  private static NodeId id(int number) {
+    return new NodeId("n" + number);
+  }
+
+  private BackupHost host(int number, Engine engine, Placement all) {
+    TableCatalog catalog = node.catalog();
+    if (number > 0) {
+      MemoryLog log = node.metadataLog.follower();
+      catalog = new TableCatalog(log.store(), log, node.clock, RandomSource.SYSTEM);
+      log.follow(id(0).text());
+    }
+    Groups groups =
+        new Groups(node.groups().all()) {
+          @Override
+          public Group find(ReplicationGroupId id) {
+            return node.groups().find(id);
+          }
+
+          @Override
+          public ReplicationGroup here(ReplicationGroupId id) {
+            return id.value() <= leaders.length() && leaders.get(id.value() - 1) == number
+                ? super.here(id)
+                : null;
+          }
+
+          @Override
+          public List<NodeId> elsewhere(ReplicationGroupId id) {
+            return all.nodes().stream().filter(other -> !other.equals(id(number))).toList();
+          }
+        };
+    EngineAccess access =
+        new EngineAccess(
+            catalog,
+            node.groups(),
+            memory.controlPlane,
+            node.router(),
+            engine.descriptions(),
+            systemTable,
+            new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
+            new ServerIdentity("us-east-1", "000000000000"),
+            node.clock,
+            node.serviceClock);
+    return new BackupHost(
+        access,
+        () -> new Buckets(new Counted(archive, number), new Counted(lake, number)),
+        EncryptionSettings.NONE,
+        node.scheduler,
+        new Jobs(),
+        new TableOwners(catalog, groups, memory.controlPlane, port(number)));
+  }
+
+  private static final class Jobs implements BackupHost.Extensions {
+    @Override
+    public List<JobType<?>> jobTypes(BackupService service) {
+      return List.of(new Restores(service), new Imports(service), new Exports(service));
+    }
+
+    @Override
+    public void follow(BackupService service, TableDescriptor table, Workers workers) {}
+  }
+
+  private Transport port(int number) {
+    return new Transport() {
+      @Override
+      public void send(NodeId to, Request request, ReplyCallback callback) {
+        if (request.kind() >= PeerMessage.JOB_PART.kind()) {
+          partMessages.incrementAndGet();
+        }
+        Receiver receiver = receivers.get(to.text() + "/" + request.kind());
+        Thread.startVirtualThread(() ->
+            receiver.received(
+                id(number), request, body -> callback.replied(new Reply.Answer(body))));
+      }
+
+      @Override
+      public void receive(int kind, Receiver receiver) {
+        receivers.put(id(number).text() + "/" + kind, receiver);
+      }
+    };
+  }
+
+  private record Buckets(ObjectStore archive, ObjectStore lake) implements ObjectStores {
+    @Override
+    public void require() {}
+
+    @Override
+    public ObjectStore bucket(Bucket bucket) {
+      return lake;
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private final class Counted implements ObjectStore {
+    private final ObjectStore store;
+    private final int number;
+
+    Counted(ObjectStore store, int number) {
+      this.store = store;
+      this.number = number;
+    }
+
+    private void count(String key, long bytes) {
+      traffic.addAndGet(number, key.contains("data/") ? bytes : 0);
+    }
+
+    @Override
+    public String put(String key, byte[] content, int length) throws IOException {
+      hook.before("PUT", key, length);
+      count(key, length);
+      return store.put(key, content, length);
+    }
+
+    @Override
+    public byte[] read(String key, long offset, int length) throws IOException {
+      hook.before("GET", key, length);
+      byte[] content = store.read(key, offset, length);
+      count(key, content.length);
+      return content;
+    }
+
+    @Override
+    public InputStream open(Entry object) throws IOException {
+      hook.before("OPEN", object.key(), object.bytes());
+      count(object.key(), object.bytes());
+      return store.open(object);
+    }
+
+    @Override
+    public List<Entry> list(String prefix, String after) throws IOException {
+      return store.list(prefix, after);
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+      store.delete(key);
+    }
+  }
+
+  /** The service of the metadata leader. */
+  BackupService service() {
+    return hosts.getFirst().service();
+  }
+
+  TableDescriptor table(String name) {
+    return node.catalog().find(name);
+  }
+
+  /** The stored records of a kind, as text. */
+  List<String> records(String kind) {
+    return systemTable.stream(kind, Records.FIRST_KEY, "~")
+        .map(each -> new String(each.content(), StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  /** Ends the leadership of a group, and starts the next: of a data group, on the next node. */
+  void depose(int group) {
+    MemoryLog log = group == 0 ? node.metadataLog : node.logs.get(group - 1);
+    CompletableFuture.runAsync(
+            () -> {
+              log.follow(null);
+              if (group > 0) {
+                leaders.set(group - 1, (leaders.get(group - 1) + 1) % leaders.length());
+              }
+              log.lead();
+            },
+            steps)
+        .join();
+  }
+
+  /** Sends a request whose JSON has single quotes, and returns the successful response. */
+  String send(String operation, String members) {
+    CompletableFuture<WireResponse> response = new CompletableFuture<>();
+    byte[] json = ("{" + members.replace('\'', '"') + "}").getBytes(StandardCharsets.UTF_8);
+    protocol.handle(
+        new WireRequest("DynamoDB_20120810." + operation, "application/x-amz-json-1.0", null, json),
+        source -> response.complete(source.encode()));
+    String body = new String(response.join().body(), StandardCharsets.UTF_8);
+    assertEquals(200, response.join().status(), body);
+    return body;
+  }
+
+  static void await(Callable<Boolean> condition) throws Exception {
+    while (!condition.call()) {
+      Thread.sleep(10);
+    }
+  }
+
+  @Override
+  public void close() {
+    hosts.forEach(BackupHost::close);
+    steps.close();
+    memory.close();
+  }
+}
