@@ -164,7 +164,8 @@ public final class PartJob implements AutoCloseable {
       attempt = channel.random.nextLong();
       isOnCoordinator = belongsOnCoordinator();
       node = isOnCoordinator ? null : channel.leader(group.orElseThrow(), hint, misses);
-      pollMillis = POLL_MILLIS_MIN;
+      // A local poll costs little, and a tiny job then ends as soon as its work.
+      pollMillis = node == null ? 1 : POLL_MILLIS_MIN;
       ask(
           new PartRequest(
               Action.START,

@@ -1,7 +1,7 @@
 /**
  * Runs the parts of a bulk job in parallel on the leaders of the groups that hold their data. A
  * coordinator starts a {@link dev.partita.engine.parts.PartJob}, which polls the workers for their
- * checkpoints. Restores, imports, exports and the scans of archives use it.
+ * checkpoints. Restores, imports, exports, backfills and the scans of archives use it.
  *
  * <p>Invariants: only the coordinator stores checkpoints, and it accepts those of one attempt of
  * each part. An abandoned attempt may run for some seconds beside its successor, so the effects of
