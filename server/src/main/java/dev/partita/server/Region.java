@@ -84,7 +84,8 @@ record Region(
     groups.startChanges(basics, link, background);
     IntSupplier traffic =
         link == null ? reads::shortRequestsPerSecond : link.shareActivity(groups.catalog(), reads);
-    ControlPlane controlPlane = controlPlane(parts, basics, groups, indexPropagation, traffic);
+    ControlPlane controlPlane =
+        controlPlane(parts, basics, groups, indexPropagation, traffic, link);
     SideFlows flows =
         SideFlows.start(basics, groups, controlPlane, reads, link == null ? null : link.network());
     parts.open(flows.recovery());
@@ -112,7 +113,8 @@ record Region(
       NodeBasics basics,
       DataGroups groups,
       IndexPropagation indexPropagation,
-      IntSupplier traffic) {
+      IntSupplier traffic,
+      @Nullable ClusterLink link) {
     NodeConfiguration configuration = basics.configuration();
     TestControls controls = basics.controls();
     BackfillPace pace = new BackfillPace(traffic, Runtime.getRuntime().availableProcessors());
@@ -129,7 +131,8 @@ record Region(
                     controls == null || !least.isZero() ? _ -> least : controls.transitions(),
                     configuration.timeToLiveInterval(),
                     pace),
-                basics.heap().tables()));
+                basics.heap().tables(),
+                link == null ? null : link.network()));
     indexPropagation.start(groups.catalog(), groups.groups());
     if (configuration.cluster() != null) {
       controlPlane.startInCluster();

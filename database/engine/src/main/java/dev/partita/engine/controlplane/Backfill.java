@@ -1,43 +1,44 @@
 package dev.partita.engine.controlplane;
 
+import dev.partita.base.Bytes;
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.Scheduler;
-import dev.partita.engine.fairness.BackfillPace;
-import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.BackfillPosition;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.PropagatedIndex;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.VectorIndex;
-import dev.partita.replication.FatalErrorHandler;
-import dev.partita.storage.DamagedFileException;
-import dev.partita.storage.format.DamagedValueException;
+import dev.partita.engine.parts.Part;
+import dev.partita.engine.parts.PartChannel;
+import dev.partita.engine.parts.PartFailure;
+import dev.partita.engine.parts.PartJob;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One pass over the items of a table, for an index that was added to it or for time to live. Every
  * item is refreshed: its group's writer reads it again and either records its present state in the
- * change log, in order with all changes, or marks when it expires. One partition of each group is
- * walked at a time, in steps on the scheduler: a group's writer must have time for its clients.
+ * change log, in order with all changes, or marks when it expires.
+ *
+ * <p>This is the coordinator. Each partition is a part, which a {@link BackfillWalker} runs. A
+ * group has one at a time, because its writer must have time for its clients. Thread-safe.
  */
 final class Backfill {
   private static final Logger LOGGER = LoggerFactory.getLogger(Backfill.class);
   private static final long ITEMS_BETWEEN_POSITIONS = 20_000;
   private static final long BYTES_BETWEEN_POSITIONS = 16 << 20;
   private static final long COUNT_RETRY_MILLIS = 500;
+
+  /** A table up to this size delays nobody, so its partitions are walked together. */
+  private static final long SMALL_TABLE_BYTES = 256 << 10;
 
   /** Receives progress on threads of the scheduler; it must not block. */
   interface Listener {
@@ -53,21 +54,25 @@ final class Backfill {
   private final int purpose;
   private final CatalogWriter writer;
   private final Scheduler scheduler;
-  private final BackfillPace pace;
-  private final FatalErrorHandler fatalErrorHandler;
+  private final PartChannel channel;
   private final Listener listener;
   private final TimeLeft timeLeft;
-  private final List<BackfillWalker> walkers = new ArrayList<>();
-  private final Map<ReplicationGroupId, Queue<BackfillWalker>> waiting = new HashMap<>();
-  private final AtomicInteger unfinished = new AtomicInteger();
-  private final AtomicLong itemsDone = new AtomicLong();
-  private final AtomicLong itemsSinceStored = new AtomicLong();
-  private final AtomicLong bytesSinceStored = new AtomicLong();
   private final AtomicBoolean storingPositions = new AtomicBoolean();
-  private final AtomicBoolean cancelled = new AtomicBoolean();
+  private volatile boolean isCancelled;
+  private volatile boolean isFinished;
+  private volatile long itemsDone;
 
   /** 0 until the groups have answered. */
   private volatile long itemsTotal;
+
+  private volatile boolean isSmall;
+
+  // Guarded by this.
+  private final List<Part> parts = new ArrayList<>();
+  private final List<BackfillCheckpoint> checkpoints = new ArrayList<>();
+  private @Nullable PartJob job;
+  private long itemsSinceStored;
+  private long bytesSinceStored;
 
   /**
    * A pass that begins at the positions stored in {@code table}.
@@ -81,29 +86,31 @@ final class Backfill {
       CatalogWriter writer,
       PartitionInstaller groups,
       Scheduler scheduler,
-      BackfillPace pace,
-      FatalErrorHandler fatalErrorHandler,
+      PartChannel channel,
       Listener listener) {
     this.table = table;
     this.groups = groups;
     this.purpose = purpose;
     this.writer = writer;
     this.scheduler = scheduler;
-    this.pace = pace;
-    this.fatalErrorHandler = fatalErrorHandler;
+    this.channel = channel;
     this.listener = listener;
     for (int index = 0; index < table.partitions().size(); index++) {
       PartitionPlacement placement = table.partitions().get(index);
       BackfillPosition position = storedPosition(placement);
-      itemsDone.addAndGet(position.itemsDone());
-      BackfillWalker walker = new BackfillWalker(this, groups, table, index, position);
-      walkers.add(walker);
-      if (!position.finished()) {
-        waiting.computeIfAbsent(placement.group(), _ -> new ConcurrentLinkedQueue<>()).add(walker);
-        unfinished.incrementAndGet();
-      }
+      BackfillCheckpoint checkpoint =
+          new BackfillCheckpoint(
+              table.tableId(),
+              table.schemaVersion(),
+              placement.group(),
+              table.range(index),
+              position,
+              0);
+      checkpoints.add(checkpoint);
+      parts.add(new Part(checkpoint.encode(), position.finished()));
     }
-    this.timeLeft = new TimeLeft(writer.monotonicNanos(), itemsDone.get());
+    this.itemsDone = checkpoints.stream().mapToLong(one -> one.position().itemsDone()).sum();
+    this.timeLeft = new TimeLeft(writer.monotonicNanos(), itemsDone);
   }
 
   private BackfillPosition storedPosition(PartitionPlacement placement) {
@@ -117,33 +124,85 @@ final class Backfill {
 
   /** Begins; called once. */
   void start() {
-    if (unfinished.get() == 0) {
-      scheduler.execute(() -> listener.finished(this));
-      return;
-    }
+    // A single server answers at once. A cluster's other groups do not wait for a silent one.
     countItems();
-    waiting.keySet().forEach(this::startNext);
+    synchronized (this) {
+      PartJob.Plan plan =
+          new PartJob.Plan(
+              "the backfill of table " + table.name(),
+              Bytes.wrap(new byte[0]),
+              List.copyOf(parts),
+              BackfillCheckpoint::group,
+              isSmall ? Integer.MAX_VALUE : 1);
+      job = channel.start(plan, writer.ownership(), this::changed);
+    }
+    scheduler.execute(this::changed); // All parts may be finished already.
   }
 
   private void countItems() {
-    if (!isCancelled() && unfinished.get() > 0) {
+    if (!isCancelled() && !isFinished) {
       groups.look(
           PartitionInstaller.ofTable(table),
-          installed -> itemsTotal = installed.itemCount(table),
-          _ -> schedule(this::countItems, COUNT_RETRY_MILLIS));
+          installed -> {
+            itemsTotal = installed.itemCount(table);
+            isSmall = installed.itemBytes() <= SMALL_TABLE_BYTES;
+          },
+          _ -> scheduler.schedule(this::countItems, COUNT_RETRY_MILLIS));
     }
   }
 
-  private void startNext(ReplicationGroupId group) {
-    Queue<BackfillWalker> queue = waiting.get(group);
-    BackfillWalker next = queue == null ? null : queue.poll();
-    if (next != null) {
-      next.wake();
+  /** The listener is called without the lock, because it may take a turn of the table. */
+  private void changed() {
+    Consumer<Backfill> news;
+    try {
+      news = takeProgress();
+    } catch (InvariantBrokenException | IllegalArgumentException malformed) {
+      stop("a worker's checkpoint is malformed: " + malformed.getMessage());
+      return;
+    }
+    if (news != null) {
+      news.accept(this);
     }
   }
 
-  BackfillPace pace() {
-    return pace;
+  /** Returns what the listener must hear; null for nothing. */
+  private synchronized @Nullable Consumer<Backfill> takeProgress() {
+    if (job == null || isFinished || isCancelled()) {
+      return null;
+    }
+    List<Part> latest = job.parts();
+    long done = itemsDone;
+    for (int index = 0; index < latest.size(); index++) {
+      if (!latest.get(index).equals(parts.get(index))) {
+        BackfillCheckpoint next = BackfillCheckpoint.decode(latest.get(index));
+        BackfillCheckpoint before = checkpoints.set(index, next);
+        parts.set(index, latest.get(index));
+        done += next.position().itemsDone() - before.position().itemsDone();
+        bytesSinceStored += next.bytesDone() - before.bytesDone();
+      }
+    }
+    itemsSinceStored += done - itemsDone;
+    itemsDone = done;
+    PartFailure failure = job.failure();
+    if (failure != null) {
+      stop(String.valueOf(failure.getMessage()));
+    } else if (parts.stream().allMatch(Part::finished)) {
+      isFinished = true;
+      return listener::finished;
+    } else if ((itemsSinceStored >= ITEMS_BETWEEN_POSITIONS
+            || bytesSinceStored >= BYTES_BETWEEN_POSITIONS)
+        && storingPositions.compareAndSet(false, true)) {
+      itemsSinceStored = 0;
+      bytesSinceStored = 0;
+      return listener::advanced;
+    }
+    return null;
+  }
+
+  /** The index stays CREATING; the next leadership continues it. */
+  private void stop(String reason) {
+    LOGGER.error("a backfill of table {} stopped: {}", table.name(), reason);
+    cancel();
   }
 
   int purpose() {
@@ -167,12 +226,15 @@ final class Backfill {
   }
 
   /** Stops it; what is on its way may still arrive, which harms nothing. */
-  void cancel() {
-    cancelled.set(true);
+  synchronized void cancel() {
+    isCancelled = true;
+    if (job != null) {
+      job.close();
+    }
   }
 
   boolean isCancelled() {
-    return cancelled.get() || isOfThePast();
+    return isCancelled || isOfThePast();
   }
 
   /**
@@ -183,75 +245,23 @@ final class Backfill {
   }
 
   /** The positions from which it would continue if the node restarted now. */
-  List<BackfillPosition> positions() {
-    return walkers.stream().map(BackfillWalker::position).toList();
+  synchronized List<BackfillPosition> positions() {
+    return checkpoints.stream().map(BackfillCheckpoint::position).toList();
   }
 
   BackfillProgress progress() {
     PropagatedIndex index = table.derived().propagatedIndex(purpose);
-    long done = itemsDone.get();
+    long done = itemsDone;
     return new BackfillProgress(
         table.name(), index == null ? null : index.name(), done, Math.max(done, itemsTotal));
   }
 
   Optional<Duration> timeLeft() {
-    return timeLeft.estimate(writer.monotonicNanos(), itemsDone.get(), itemsTotal);
-  }
-
-  void advanced(int items, long bytes) {
-    itemsDone.addAndGet(items);
-    long newItems = itemsSinceStored.addAndGet(items);
-    long newBytes = bytesSinceStored.addAndGet(bytes);
-    if ((newItems >= ITEMS_BETWEEN_POSITIONS || newBytes >= BYTES_BETWEEN_POSITIONS)
-        && storingPositions.compareAndSet(false, true)) {
-      itemsSinceStored.set(0);
-      bytesSinceStored.set(0);
-      listener.advanced(this);
-    }
+    return timeLeft.estimate(writer.monotonicNanos(), itemsDone, itemsTotal);
   }
 
   /** Called when the listener has stored positions, or could not. */
   void positionsStored() {
     storingPositions.set(false);
-  }
-
-  /** A partition of {@code group} is walked; its last rows may still be on their way. */
-  void walked(ReplicationGroupId group) {
-    startNext(group);
-  }
-
-  /** A partition is done, and the indexes hold its rows. */
-  void finished() {
-    if (unfinished.decrementAndGet() == 0) {
-      listener.finished(this);
-    }
-  }
-
-  void execute(Runnable step) {
-    scheduler.execute(() -> guarded(step));
-  }
-
-  void schedule(Runnable step, long delayMillis) {
-    scheduler.schedule(() -> guarded(step), delayMillis);
-  }
-
-  private void guarded(Runnable step) {
-    try {
-      step.run();
-    } catch (DamagedFileException | DamagedValueException damage) {
-      stopAt(damage);
-    } catch (InvariantBrokenException broken) {
-      fatalErrorHandler.fatal("stored data is corrupt", broken);
-    } catch (RuntimeException defect) {
-      // The index stays CREATING; the next start continues it.
-      LOGGER.error("a backfill of table {} stopped", table.name(), defect);
-      cancel();
-    }
-  }
-
-  /** Stops at damaged items: an index must not lack the row of any item, so it stays CREATING. */
-  void stopAt(RuntimeException damage) {
-    LOGGER.error("a backfill of table {} stopped: {}", table.name(), damage.getMessage());
-    cancel();
   }
 }

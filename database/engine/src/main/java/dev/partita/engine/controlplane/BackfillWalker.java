@@ -1,31 +1,39 @@
 package dev.partita.engine.controlplane;
 
 import dev.partita.base.Bytes;
+import dev.partita.base.Scheduler;
 import dev.partita.base.retry.Backoff;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.group.Group;
 import dev.partita.engine.group.GroupCommand;
+import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.KeysPart;
 import dev.partita.engine.group.NotLeadingException;
 import dev.partita.engine.group.Outcome;
 import dev.partita.engine.group.PartitionId;
-import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.group.UnreachableException;
 import dev.partita.engine.group.WrongPartitionException;
 import dev.partita.engine.metadata.BackfillPosition;
-import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.parts.Part;
+import dev.partita.engine.parts.PartContext;
+import dev.partita.engine.parts.PartFailure;
+import dev.partita.engine.task.Task;
+import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.StoreClosedException;
+import dev.partita.storage.format.DamagedValueException;
 import dev.partita.storage.format.KeyRange;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a backfill over one partition: reads keys a chunk at a time and has the group refresh the
- * items. At most a few chunks are in flight, so that clients' writes do not wait long behind them,
- * and few of its records wait for the indexes, so that they do not cause writes to be throttled.
+ * One attempt at a partition of a backfill, usually on the leader of its group: reads keys a chunk
+ * at a time and has the group refresh the items. At most a few chunks are in flight, so that
+ * clients' writes do not wait long behind them, and few of its records wait for the indexes, so
+ * that they do not cause writes to be throttled.
  */
-final class BackfillWalker {
+final class BackfillWalker implements Task {
   private static final int PART_ITEMS_MAX = 128;
   private static final int PARTS_SENT_MAX = 2;
 
@@ -37,28 +45,25 @@ final class BackfillWalker {
   private static final int KEY_OVERHEAD_BYTES = 32;
   private static final Backoff INDEX_POLL = new Backoff(5, 160);
   private static final long RETRY_MILLIS = 50;
+  private static final long GONE_MILLIS = 1_000;
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  private final Backfill backfill;
-  private final PartitionInstaller groups;
-  private final ReplicationGroupId groupId;
+  /** After this many steps it gives its place to a waiting part. */
+  private static final int TURN_STEPS = 100;
+
+  private final Groups groups;
+  private final BackfillPace pace;
+  private final Scheduler scheduler;
+  private final PartContext context;
   private final PartitionId partition;
-  private final int tableId;
-  private final long schemaVersion;
-  private final byte[] end;
 
-  /** Whether a step is running or scheduled; otherwise {@link #wake} starts one. */
-  private final AtomicBoolean busy = new AtomicBoolean();
-
-  /** Whether something has happened that no step has seen. */
-  private volatile boolean woken;
-
-  private volatile BackfillPosition position;
+  private volatile @Nullable RuntimeException damage;
 
   // Only steps use the fields below, and one step runs at a time.
+  private BackfillCheckpoint checkpoint;
+  private long steps;
   private byte[] nextKey;
   private boolean allRead;
-  private boolean toldWalked;
   private long pollMillis = INDEX_POLL.initialMillis();
   private final ArrayDeque<Chunk> sent = new ArrayDeque<>();
   private final ArrayDeque<Chunk> unindexed = new ArrayDeque<>();
@@ -85,125 +90,111 @@ final class BackfillWalker {
   }
 
   BackfillWalker(
-      Backfill backfill,
-      PartitionInstaller groups,
-      TableDescriptor table,
-      int partitionIndex,
-      BackfillPosition position) {
-    this.backfill = backfill;
+      BackfillCheckpoint from,
+      Groups groups,
+      BackfillPace pace,
+      Scheduler scheduler,
+      PartContext context) {
+    this.checkpoint = from;
     this.groups = groups;
-    this.groupId = table.partitions().get(partitionIndex).group();
-    this.partition = position.partition();
-    this.tableId = table.tableId();
-    this.schemaVersion = table.schemaVersion();
-    KeyRange range = table.range(partitionIndex);
-    Bytes lastKey = position.lastKey();
-    this.nextKey = lastKey == null ? range.start().array() : KeyRange.after(lastKey.array());
-    this.end = range.end().array();
-    this.position = position;
-  }
-
-  BackfillPosition position() {
-    return position;
+    this.pace = pace;
+    this.scheduler = scheduler;
+    this.context = context;
+    this.partition = from.position().partition();
+    Bytes lastKey = from.position().lastKey();
+    this.nextKey = lastKey == null ? from.range().start().array() : KeyRange.after(lastKey.array());
+    if (lastKey != null) {
+      // The records of earlier attempts may still wait, or each would add to a stalled index's
+      // queue.
+      unindexed.add(new Chunk(List.of(), UNINDEXED_BYTES_MAX));
+      bytesOnTheirWay = UNINDEXED_BYTES_MAX;
+    }
   }
 
   /** Looked up each time: another replica may lead by now. */
   private Group group() {
-    return groups.group(groupId);
+    return groups.find(checkpoint.group());
   }
 
-  /** Continues soon. Any thread. */
-  void wake() {
-    woken = true;
-    if (busy.compareAndSet(false, true)) {
-      backfill.execute(this::step);
-    }
-  }
-
-  private void rest() {
-    busy.set(false);
-    if (woken && busy.compareAndSet(false, true)) {
-      backfill.execute(this::step);
-    }
-  }
-
-  private void step() {
-    woken = false;
-    if (backfill.isCancelled()) {
-      return;
+  @Override
+  public long step() throws PartFailure {
+    RuntimeException found = damage;
+    if (found != null) {
+      throw damaged(found);
     }
     takeOutcomes();
-    boolean reads = !allRead && hasRoom();
-    if (reads || isWaitingForIndexes()) {
-      ask(reads ? PART_ITEMS_MAX : 0);
-    } else {
-      goOn();
+    if (++steps > TURN_STEPS && context.isContended()) {
+      return DONE;
     }
+    boolean reads = !allRead && hasRoom();
+    return reads || isWaitingForIndexes() ? ask(reads ? PART_ITEMS_MAX : 0) : goOn();
+  }
+
+  /** An index must not lack the row of any item, so damage stops the whole backfill. */
+  private static PartFailure damaged(RuntimeException damage) {
+    return new PartFailure("damaged", String.valueOf(damage.getMessage()));
   }
 
   /** Asks the leader for more keys, unless {@code itemsMax} is 0, and how far indexes are. */
-  private void ask(int itemsMax) {
-    CompletableFuture<KeysPart> answer;
+  private long ask(int itemsMax) throws PartFailure {
+    CompletableFuture<KeysPart> answer = readKeys(itemsMax);
+    return answer.isDone()
+        ? take(answer, itemsMax)
+        : context.await(answer.handle((_, _) -> true), _ -> take(answer, itemsMax));
+  }
+
+  private CompletableFuture<KeysPart> readKeys(int itemsMax) {
+    KeyRange rest = KeyRange.of(nextKey, checkpoint.range().end().array());
     try {
-      answer =
-          group()
-              .readKeys(
-                  partition, KeyRange.of(nextKey, end), itemsMax, backfill.pace().chunkBytes());
-    } catch (NotLeadingException | WrongPartitionException | StoreClosedException failure) {
-      answer = CompletableFuture.failedFuture(failure);
-    }
-    if (answer.isDone()) {
-      take(answer, itemsMax);
-    } else {
-      CompletableFuture<KeysPart> late = answer;
-      var _ = late.whenComplete((_, _) -> backfill.execute(() -> take(late, itemsMax)));
+      return group().readKeys(partition, rest, itemsMax, pace.chunkBytes());
+    } catch (RuntimeException failure) {
+      return CompletableFuture.failedFuture(failure);
     }
   }
 
-  private void take(CompletableFuture<KeysPart> answer, int itemsMax) {
+  private long take(CompletableFuture<KeysPart> answer, int itemsMax) throws PartFailure {
     if (answer.isCompletedExceptionally()) {
-      switch (answer.exceptionNow()) {
-        case WrongPartitionException _ -> backfill.cancel(); // The table is gone.
+      return switch (answer.exceptionNow()) {
+        // The coordinator ends this attempt once it has stored the split, move or deletion.
+        case WrongPartitionException _ -> pause(GONE_MILLIS);
         case NotLeadingException _, UnreachableException _, StoreClosedException _ ->
-            backfill.schedule(this::step, RETRY_MILLIS);
-        case RuntimeException damage -> throw damage;
+            pause(RETRY_MILLIS);
+        case DamagedFileException file -> throw damaged(file);
+        case DamagedValueException value -> throw damaged(value);
+        case RuntimeException defect -> throw defect;
         case Throwable impossible -> throw new IllegalStateException(impossible);
-      }
-      return;
+      };
     }
     KeysPart part = answer.resultNow();
     follow(part);
     if (itemsMax > 0) {
       send(part);
     }
-    long pauseMillis = backfill.pace().pauseMillis(part.keys().size(), part.itemBytes());
+    long pauseMillis = pace.pauseMillis(part.keys().size(), part.itemBytes());
     if (pauseMillis > 0) {
-      backfill.schedule(this::step, pauseMillis);
-    } else if (!allRead && hasRoom()) {
-      backfill.execute(this::step);
-    } else {
-      goOn();
+      return pause(pauseMillis);
     }
+    return !allRead && hasRoom() ? 0 : goOn();
   }
 
-  private void goOn() {
+  /** Unlike the delay that a step returns, the outcome of a chunk does not cut this short. */
+  private long pause(long millis) {
+    CompletableFuture<Boolean> passed = new CompletableFuture<>();
+    scheduler.schedule(() -> passed.complete(true), millis);
+    return context.await(passed, _ -> 0);
+  }
+
+  private long goOn() {
     if (!sent.isEmpty()) {
-      rest();
-      return;
-    }
-    if (allRead && !toldWalked) {
-      toldWalked = true;
-      backfill.walked(groupId);
+      return IDLE;
     }
     if (!unindexed.isEmpty()) {
-      backfill.schedule(this::step, pollMillis);
+      long millis = pollMillis;
       pollMillis = INDEX_POLL.nextMillis(pollMillis);
-    } else {
-      position =
-          new BackfillPosition(
-              backfill.purpose(), partition, position.lastKey(), position.itemsDone(), true);
-      backfill.finished();
+      return millis;
     }
+    context.report(new Part(checkpoint.encode(), /* finished= */ true));
+    return DONE;
   }
 
   private void takeOutcomes() {
@@ -212,18 +203,14 @@ final class BackfillWalker {
         send(chunk);
       }
     }
+    int waiting = sent.size();
     for (Chunk first = sent.peek(); first != null && first.applied; first = sent.peek()) {
       sent.remove();
       unindexed.add(first);
-      List<byte[]> keys = first.keys;
-      position =
-          new BackfillPosition(
-              backfill.purpose(),
-              partition,
-              Bytes.wrap(keys.getLast()),
-              position.itemsDone() + keys.size(),
-              false);
-      backfill.advanced(keys.size(), first.itemBytes);
+      checkpoint = checkpoint.after(first.keys.getLast(), first.keys.size(), first.itemBytes);
+    }
+    if (sent.size() < waiting) {
+      context.report(new Part(checkpoint.encode(), /* finished= */ false));
     }
   }
 
@@ -238,7 +225,8 @@ final class BackfillWalker {
         chunk.throughSequence = part.lastSequence();
       }
     }
-    long indexed = backfill.fillsIndex() ? part.unindexedAfter() : Long.MAX_VALUE;
+    boolean fillsIndex = checkpoint.position().purpose() != BackfillPosition.TIME_TO_LIVE;
+    long indexed = fillsIndex ? part.unindexedAfter() : Long.MAX_VALUE;
     for (Chunk first = unindexed.peek();
         first != null && first.throughSequence <= indexed;
         first = unindexed.peek()) {
@@ -287,8 +275,8 @@ final class BackfillWalker {
         .submit(
             new GroupCommand.RefreshItems(
                 partition,
-                tableId,
-                schemaVersion,
+                checkpoint.tableId(),
+                checkpoint.schemaVersion(),
                 chunk.keys,
                 queuedBytes,
                 outcome -> answered(chunk, outcome)));
@@ -298,12 +286,13 @@ final class BackfillWalker {
   private void answered(Chunk chunk, Outcome outcome) {
     if (outcome instanceof Outcome.Applied) {
       chunk.applied = true;
-      wake();
-    } else if (outcome instanceof Outcome.Damaged(RuntimeException damage)) {
-      backfill.stopAt(damage);
+      context.wake();
+    } else if (outcome instanceof Outcome.Damaged(RuntimeException found)) {
+      damage = found;
+      context.wake();
     } else {
       chunk.mustSendAgain = true;
-      backfill.schedule(this::wake, RETRY_MILLIS);
+      scheduler.schedule(context::wake, RETRY_MILLIS);
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.partita.engine.controlplane;
 
 import dev.partita.base.Scheduler;
-import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.metadata.BackfillPosition;
 import dev.partita.engine.metadata.CatalogWriter;
 import dev.partita.engine.metadata.PropagatedIndex;
@@ -9,7 +8,6 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TimeToLiveStatus;
-import dev.partita.replication.FatalErrorHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,8 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Backfills {
   private final PartitionInstaller groups;
   private final Scheduler scheduler;
-  private final BackfillPace pace;
-  private final FatalErrorHandler fatalErrorHandler;
+  private final BackfillParts parts;
   private final Backfill.Listener listener;
   private final Map<Key, Backfill> running = new ConcurrentHashMap<>();
 
@@ -36,13 +33,11 @@ final class Backfills {
   Backfills(
       PartitionInstaller groups,
       Scheduler scheduler,
-      BackfillPace pace,
-      FatalErrorHandler fatalErrorHandler,
+      BackfillParts parts,
       Backfill.Listener listener) {
     this.groups = groups;
     this.scheduler = scheduler;
-    this.pace = pace;
-    this.fatalErrorHandler = fatalErrorHandler;
+    this.parts = parts;
     this.listener = listener;
   }
 
@@ -63,8 +58,7 @@ final class Backfills {
               return present;
             }
             Backfill backfill =
-                new Backfill(
-                    table, purpose, writer, groups, scheduler, pace, fatalErrorHandler, listener);
+                new Backfill(table, purpose, writer, groups, scheduler, parts.channel, listener);
             backfill.start();
             return backfill;
           });
@@ -138,5 +132,6 @@ final class Backfills {
   void close() {
     running.values().forEach(Backfill::cancel);
     running.clear();
+    parts.close();
   }
 }

@@ -3,6 +3,7 @@ package dev.partita.engine.controlplane;
 import dev.partita.base.Internal;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
+import dev.partita.base.Transport;
 import dev.partita.engine.controlplane.TableTurns.Turn;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.PartitionId;
@@ -101,6 +102,20 @@ public final class ControlPlane implements AutoCloseable {
       FatalErrorHandler fatalErrorHandler,
       ControlPlaneSettings settings,
       TableBudget budget) {
+    this(catalog, groups, scheduler, random, fatalErrorHandler, settings, budget, null);
+  }
+
+  /** As above; with a {@code transport}, backfills run on the leaders of their groups. */
+  @Internal
+  public ControlPlane(
+      TableCatalog catalog,
+      Groups groups,
+      Scheduler scheduler,
+      RandomSource random,
+      FatalErrorHandler fatalErrorHandler,
+      ControlPlaneSettings settings,
+      TableBudget budget,
+      @Nullable Transport transport) {
     this.budget = budget;
     this.catalog = catalog;
     this.scheduler = scheduler;
@@ -109,7 +124,10 @@ public final class ControlPlane implements AutoCloseable {
     this.installer = new PartitionInstaller(groups, scheduler);
     this.turns = new TableTurns(catalog, scheduler);
     this.deletions = new TableDeletions(installer, turns, budget);
-    this.jobs = new TableJobs(installer, turns, deletions, scheduler, fatalErrorHandler, settings);
+    BackfillParts parts =
+        new BackfillParts(
+            catalog, groups, transport, scheduler, random, settings.backfills(), fatalErrorHandler);
+    this.jobs = new TableJobs(installer, turns, deletions, scheduler, parts, settings);
     budget.join(catalog);
   }
 

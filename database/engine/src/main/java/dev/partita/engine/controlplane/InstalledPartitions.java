@@ -62,6 +62,11 @@ record InstalledPartitions(Map<PartitionId, PartitionFigures> byId) {
             || present.indexedThrough() >= present.counters().lastSequence());
   }
 
+  /** The size of the items in all these partitions. */
+  long itemBytes() {
+    return byId.values().stream().mapToLong(present -> present.counters().itemBytes()).sum();
+  }
+
   /** How many items a table holds. */
   long itemCount(TableDescriptor table) {
     long items = 0;

@@ -8,7 +8,6 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
-import dev.partita.replication.FatalErrorHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -57,11 +56,10 @@ final class TableJobs implements Backfill.Listener {
       TableTurns turns,
       TableDeletions deletions,
       Scheduler scheduler,
-      FatalErrorHandler fatalErrorHandler,
+      BackfillParts backfillParts,
       ControlPlaneSettings settings) {
     this.installer = installer;
-    this.backfills =
-        new Backfills(installer, scheduler, settings.backfills(), fatalErrorHandler, this);
+    this.backfills = new Backfills(installer, scheduler, backfillParts, this);
     this.turns = turns;
     this.deletions = deletions;
     this.scheduler = scheduler;

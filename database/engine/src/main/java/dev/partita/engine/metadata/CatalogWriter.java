@@ -1,6 +1,8 @@
 package dev.partita.engine.metadata;
 
+import dev.partita.base.Internal;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.task.Ownership;
 import dev.partita.replication.AppendCallback;
 import java.util.List;
 
@@ -38,6 +40,12 @@ public final class CatalogWriter {
   /** Whether the leadership is over; it does not begin again. */
   public boolean isOver() {
     return leadership.isOver();
+  }
+
+  /** The leadership, for work that must end with it. */
+  @Internal
+  public Ownership ownership() {
+    return leadership;
   }
 
   /** Whether the leadership has certainly lasted until this call. May wait for the lease. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Work takes no simulated time, so the duration of a backfill is the sum of its pauses. */
+/** Work takes no simulated time, so the duration of a backfill is that of its pauses and polls. */
 class BackfillPaceTest {
   private static final String TABLE = "abc";
   private static final int ITEMS = 30;
@@ -31,7 +31,7 @@ class BackfillPaceTest {
 
   /** 9 MB on four processors: 30 ms are 300 MB/s, and 2,200 ms are the slowest pace. */
   @ParameterizedTest
-  @CsvSource({"20, 0, 30", "100, 50, 130", "250, 450, 600", "5000, 2000, 2300"})
+  @CsvSource({"20, 0, 30", "100, 50, 130", "250, 450, 700", "5000, 2000, 2600"})
   void pausesFollowTheTraffic(int requestsPerSecond, long millisMin, long millisMax) {
     try (TestNode node = new TestNode(1)) {
       node.create(TABLE);

@@ -3,6 +3,7 @@ package dev.partita.engine.controlplane;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.partita.base.RandomSource;
 import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.metadata.CatalogWriter;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,15 @@ class BackfillProgressTest {
               new CatalogWriter(node.catalog),
               new PartitionInstaller(node.groups, node.scheduler),
               node.scheduler,
-              BackfillPace.UNLIMITED,
-              (message, cause) -> fail(message, cause),
+              new BackfillParts(
+                      node.catalog,
+                      node.groups,
+                      null,
+                      node.scheduler,
+                      RandomSource.SYSTEM,
+                      BackfillPace.UNLIMITED,
+                      (message, cause) -> fail(message, cause))
+                  .channel,
               new Backfill.Listener() {
                 @Override
                 public void advanced(Backfill unused) {}

@@ -6,7 +6,9 @@ import dev.partita.engine.Engine;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.cluster.ClusterGroups;
 import dev.partita.engine.cluster.PeerRequests;
+import dev.partita.engine.controlplane.BackfillParts;
 import dev.partita.engine.controlplane.ControlPlane;
+import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.globalindex.IndexPropagation;
 import dev.partita.engine.globalindex.IndexWait;
 import dev.partita.engine.globalindex.PropagationDelay;
@@ -41,6 +43,7 @@ final class SimulatedMember {
 
   final NodeId id;
   final ClusterGroups groups;
+  final Transport transport;
 
   /** Hears of the partitions that its replicas change. */
   final IndexPropagation propagation;
@@ -59,6 +62,7 @@ final class SimulatedMember {
       Function<ReplicationGroupId, List<NodeId>> placement,
       boolean holdsAnswers) {
     this.id = id;
+    this.transport = transport;
     this.surroundings = surroundings;
     this.ids = surroundings.dice().split();
     this.sideFlows = new SimulatedScheduler(surroundings.timeline(), life, "side flow");
@@ -86,6 +90,19 @@ final class SimulatedMember {
             ANSWER_MILLIS_MAX);
     new PeerRequests(groups, reads, surroundings.timeline(), ids, surroundings.fatalErrorHandler())
         .start(transport);
+  }
+
+  /** Runs parts of backfills, as the control plane of a node that does not lead does. */
+  void serveBackfills(TableCatalog catalog) {
+    var _ =
+        new BackfillParts(
+            catalog,
+            groups,
+            transport,
+            sideFlows,
+            ids,
+            BackfillPace.UNLIMITED,
+            surroundings.fatalErrorHandler());
   }
 
   /** What serves clients. */

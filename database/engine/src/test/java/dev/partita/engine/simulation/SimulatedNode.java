@@ -7,6 +7,7 @@ import dev.partita.engine.EngineRequests;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.controlplane.ControlPlane;
 import dev.partita.engine.controlplane.ControlPlaneSettings;
+import dev.partita.engine.controlplane.TableBudget;
 import dev.partita.engine.fake.FaultyNetwork;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.ItemCursor;
@@ -26,6 +27,7 @@ import dev.partita.engine.operation.table.UpdateTable;
 import dev.partita.engine.operation.table.UpdateTimeToLive;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
 import dev.partita.engine.operation.table.schema.UpdateTableRequest;
+import dev.partita.engine.parts.PartChannel;
 import dev.partita.engine.router.RequestRouter;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.ApiCallback;
@@ -156,7 +158,10 @@ final class SimulatedNode {
             sideFlows,
             ids,
             surroundings.fatalErrorHandler,
-            ControlPlaneSettings.DEFAULT);
+            ControlPlaneSettings.DEFAULT,
+            new TableBudget(Long.MAX_VALUE, Long.MAX_VALUE),
+            members.getFirst().transport);
+    members.stream().skip(1).forEach(member -> member.serveBackfills(catalogElsewhere));
     controlPlane.startInCluster();
     moves =
         new SimulatedMoves(
@@ -227,7 +232,8 @@ final class SimulatedNode {
     try {
       if (surroundings.profile.hasPartitionMoves() && catalog.format() < PartitionMove.FORMAT) {
         catalog.fixGroupCount(surroundings.disks.size());
-        catalog.useFormat(surroundings.parts.format(PartitionMove.FORMAT));
+        int format = surroundings.profile.hasSalts() ? PartChannel.FORMAT : PartitionMove.FORMAT;
+        catalog.useFormat(surroundings.parts.format(format));
       }
       return catalog.secret(ids);
     } catch (MetadataUnavailableException unavailable) {

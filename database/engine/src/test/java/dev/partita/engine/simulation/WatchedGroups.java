@@ -1,5 +1,6 @@
 package dev.partita.engine.simulation;
 
+import dev.partita.base.NodeId;
 import dev.partita.engine.group.CachedItem;
 import dev.partita.engine.group.ChangesPart;
 import dev.partita.engine.group.ExpiryCursor;
@@ -47,6 +48,11 @@ final class WatchedGroups extends Groups {
   @Override
   public @Nullable ReplicationGroup here(ReplicationGroupId id) {
     return groups.here(id);
+  }
+
+  @Override
+  public List<NodeId> elsewhere(ReplicationGroupId id) {
+    return groups.elsewhere(id);
   }
 
   @Override
