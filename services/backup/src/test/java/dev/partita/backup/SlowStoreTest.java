@@ -18,12 +18,16 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class SlowStoreTest {
-  /** 500 tables with three requests of 100 ms need 30 at once, to finish within a round of 5 s. */
-  private static final int TABLES = 40;
+  /** In a busy cluster, an upload takes up to a second. 500 tables must finish within 5 s. */
+  private static final int UPLOADS = 100;
+
+  /** 500 written tables need 14 merges a second, each with 12 requests of 100 ms. */
+  private static final int MERGES = 20;
 
   private final AtomicInteger waiting = new AtomicInteger();
   private final CountDownLatch responses = new CountDownLatch(1);
   private volatile boolean isSlow;
+  private volatile boolean readsAreSlow;
   private volatile Semaphore gate;
   private final MemoryStore store =
       new MemoryStore() {
@@ -37,19 +41,31 @@ class SlowStoreTest {
             }
           }
           if (isSlow && key.startsWith("data/")) {
-            waiting.incrementAndGet();
-            try {
-              responses.await();
-            } catch (InterruptedException interrupted) {
-              throw new InterruptedIOException();
-            }
+            awaitResponse();
           }
           return super.put(key, content, length);
+        }
+
+        @Override
+        public byte[] read(String key, long offset, int length) throws IOException {
+          if (readsAreSlow && key.startsWith("data/")) {
+            awaitResponse();
+          }
+          return super.read(key, offset, length);
         }
       };
   @AutoClose private final MemoryBackups backups = new MemoryBackups(store, Pools.OWN);
 
   SlowStoreTest() throws Exception {}
+
+  private void awaitResponse() throws InterruptedIOException {
+    waiting.incrementAndGet();
+    try {
+      responses.await();
+    } catch (InterruptedException interrupted) {
+      throw new InterruptedIOException();
+    }
+  }
 
   @Test
   void aWrittenTableDeletesItsReplacedManifestsTogetherWhenTheWritesEnd() throws Exception {
@@ -86,21 +102,52 @@ class SlowStoreTest {
         "{'TableName':'%s','Item':{'p':{'S':'a'},'c':{'N':'%d'}}}".formatted(table, item));
   }
 
-  @Test
-  void theSmallUploadsOfManyTablesWaitForTheStoreTogether() throws Exception {
+  private List<String> createTables(int count) throws Exception {
     List<String> ids = new ArrayList<>();
-    for (int table = 0; table < TABLES; table++) {
+    for (int table = 0; table < count; table++) {
       ids.add(backups.createWithRecovery("table" + table, 1));
     }
     await(() ->
-        backups.service.archives().list(each -> each.timeline().isRestorable()).size() == TABLES);
+        backups.service.archives().list(each -> each.timeline().isRestorable()).size() == count);
+    return ids;
+  }
 
+  private void awaitRuns(int count) throws Exception {
+    Archives archives = backups.service.archives();
+    await(() -> archives.list(each -> each.timeline().changes().size() != count).isEmpty());
+  }
+
+  /** Otherwise they fall behind the uploads, which stop at 64 runs. */
+  @Test
+  void theSmallMergesOfManyTablesWaitForTheStoreTogether() throws Exception {
+    List<String> ids = createTables(MERGES);
+    int runs = 8;
+    for (int run = 1; run <= runs; run++) {
+      readsAreSlow = run == runs;
+      for (int table = 0; table < MERGES; table++) {
+        put("table" + table, run);
+        backups.service.archiver().wake(ids.get(table));
+      }
+      awaitRuns(run);
+    }
+    await(() -> waiting.get() == MERGES);
+    responses.countDown();
+
+    awaitRuns(1);
+    for (String id : ids) {
+      assertEquals(runs, backups.service.archives().own(id).timeline().changes().getFirst().rows());
+    }
+  }
+
+  @Test
+  void theSmallUploadsOfManyTablesWaitForTheStoreTogether() throws Exception {
+    List<String> ids = createTables(UPLOADS);
     isSlow = true;
-    for (int table = 0; table < TABLES; table++) {
+    for (int table = 0; table < UPLOADS; table++) {
       put("table" + table, 1);
       backups.service.archiver().wake(ids.get(table));
     }
-    await(() -> waiting.get() == TABLES);
+    await(() -> waiting.get() == UPLOADS);
     responses.countDown();
 
     await(() ->
