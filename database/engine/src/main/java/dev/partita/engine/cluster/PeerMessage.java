@@ -1,5 +1,7 @@
 package dev.partita.engine.cluster;
 
+import dev.partita.engine.controlplane.BackfillParts;
+
 /**
  * Every kind of request between the nodes of a cluster; see {@link dev.partita.base.Transport}. A
  * number never changes and is never reused. {@code docs/internals/formats.md} lists them.
@@ -44,7 +46,7 @@ public enum PeerMessage {
   ACTIVITY(79),
   JOB_PART(90),
   SCAN_PART(91),
-  BACKFILL_PART(92);
+  BACKFILL_PART(BackfillParts.MESSAGE_KIND);
 
   private final int kind;
 

@@ -6,7 +6,6 @@ import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
 import dev.partita.base.Scheduler;
 import dev.partita.base.Transport;
-import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.fairness.BackfillPace;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.metadata.TableCatalog;
@@ -21,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs the parts of backfills on this node, and connects its coordinators with other nodes. */
 @Internal
 public final class BackfillParts implements AutoCloseable {
+  /** The kind of its requests between nodes. */
+  public static final int MESSAGE_KIND = 92;
+
   /** For all backfills together. Further parts take turns with these. */
   static final int RUNNING_MAX = 32;
 
@@ -49,8 +51,7 @@ public final class BackfillParts implements AutoCloseable {
             (_, checkpoint, context) ->
                 new BackfillWalker(decode(checkpoint), groups, pace, scheduler, context));
     this.channel =
-        new PartChannel(
-            PeerMessage.BACKFILL_PART, catalog, groups, transport, scheduler, random, worker);
+        new PartChannel(MESSAGE_KIND, catalog, groups, transport, scheduler, random, worker);
   }
 
   /** Another node's bytes must not halt this one. */
