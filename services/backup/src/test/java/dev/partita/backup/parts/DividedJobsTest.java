@@ -107,6 +107,8 @@ class DividedJobsTest {
   void anIncrementalExportHasEachChangeOnce() throws Exception {
     archive();
     cluster.node.serviceClock.shift(Duration.ofSeconds(5));
+    // The millisecond of a shift still has the time before it.
+    cluster.node.clock.advance(Duration.ofMillis(1));
     long from = cluster.node.serviceClock.wallMillis() / 1_000 - 1;
     jobs.items.clear();
     jobs.put(100, 10, _ -> true);
