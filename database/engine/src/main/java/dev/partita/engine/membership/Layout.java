@@ -310,8 +310,10 @@ public final class Layout {
 
   /** As {@link #replicaCountChange}, for a leadership. */
   public long leaderCountChange(NodeId from, NodeId to) {
-    return CountRange.of(placements.size(), byReplicas.size())
-        .change(holder(from).leaderships, holder(to).leaderships);
+    long change =
+        CountRange.of(placements.size(), byReplicas.size())
+            .change(holder(from).leaderships, holder(to).leaderships);
+    return change == 0 && IdleNodes.wouldUndo(this, from, to) ? 1 : change;
   }
 
   /**

@@ -234,6 +234,7 @@ public final class PlacementPlan {
     do {
       edits = layout.edits();
       groups.forEach(this::chooseLeader);
+      IdleNodes.fill(layout, this::isMovable);
     } while (layout.edits() != edits);
   }
 

@@ -167,6 +167,33 @@ class PlacementPlanTest {
     assertEquals(33, led, moved + " moved");
   }
 
+  /** Bulk jobs run on the leaders of data groups, and the metadata group gives a node none. */
+  @Test
+  void eachNodeLeadsADataGroupIfThereAreEnough() {
+    for (int count = 6; count <= 30; count += 3) {
+      Membership founded = PlacementPlan.next(nodes(count), count, Set.of());
+      assertEquals(count, dataLeaders(founded), count + " nodes");
+      Membership replaced = in(State.REMOVED, "a1", founded).with(node("new", "a"));
+      assertEquals(count, dataLeaders(PlacementPlan.next(replaced, count, Set.of())));
+    }
+  }
+
+  @Test
+  void theBalancerMayNotMoveTheOnlyDataGroupOfTheMetadataLeader() {
+    Membership plan = PlacementPlan.next(nodes(6), 6, Set.of());
+    List<NodeId> nodes = placement(plan, 0).nodes();
+    Layout layout = new Layout(plan, plan.nodes().keySet());
+    assertTrue(layout.leaderCountChange(nodes.get(0), nodes.get(1)) > 0);
+  }
+
+  private static long dataLeaders(Membership plan) {
+    return plan.placements().keySet().stream()
+        .filter(group -> group > 0)
+        .map(group -> placement(plan, group).first())
+        .distinct()
+        .count();
+  }
+
   /** Nodes come, go and return in any order. */
   @Test
   void everyPlanKeepsTheRules() {

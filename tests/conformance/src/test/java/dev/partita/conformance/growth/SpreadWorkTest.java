@@ -104,11 +104,6 @@ class SpreadWorkTest {
 
   @Test
   void theMetadataLeaderCarriesNoItemsAndItsLossStopsNothing() {
-    // Until then, the placement may still move the metadata leader.
-    Patience.await(
-        () -> "the leaders are spread: " + operator.groups(),
-        () -> IntStream.rangeClosed(0, NODES).map(operator::leader).distinct().count() == NODES);
-    operator.command(0, "cluster add-group --leader node" + operator.leader(0));
     int leader = awaitStableLeaders();
     operator.avoid(Set.of(leader));
     List<Integer> others =
@@ -117,7 +112,9 @@ class SpreadWorkTest {
             .boxed()
             .toList();
     String large = createTable("large", others.get(0));
-    String local = createTable("local", NODES + 1);
+    int own =
+        IntStream.rangeClosed(1, NODES).filter(id -> !others.contains(id)).findAny().orElseThrow();
+    String local = createTable("local", own);
     double before = receivedBytes(leader);
 
     IntStream.range(0, ITEMS).forEach(number -> put(large, "item" + number, ITEM_BYTES));
@@ -156,14 +153,11 @@ class SpreadWorkTest {
     assertComplete(local);
   }
 
-  /** Returns the metadata leader once it leads the added group, and all others lead one too. */
+  /** Returns the metadata leader once each node leads a data group. */
   private int awaitStableLeaders() {
     Patience.await(
         () -> "each node leads a group: " + operator.groups(),
-        () ->
-            operator.leader(0) == operator.leader(NODES + 1)
-                && IntStream.rangeClosed(1, NODES + 1).map(operator::leader).distinct().count()
-                    == NODES);
+        () -> IntStream.rangeClosed(1, NODES).map(operator::leader).distinct().count() == NODES);
     return operator.leader(0);
   }
 
