@@ -52,7 +52,8 @@ public final class CompareCommand extends BenchSubcommand {
               + " neighbour-backfill, neighbour-backup), vector-backfill, vector-search,"
               + " overload (overload-put, overload-indexed, overload-batch), query, queue, growth,"
               + " soak, sweep, neighbour-restore, neighbour-import."
-              + " Of three nodes: cluster-verify, cluster-backfill, cluster-delay.")
+              + " Of three nodes: cluster-verify, cluster-backfill, cluster-backfill-puts,"
+              + " cluster-delay.")
   private @Nullable List<String> rows;
 
   @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, for the rows few and many.")

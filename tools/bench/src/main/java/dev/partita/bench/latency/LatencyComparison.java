@@ -49,7 +49,9 @@ public final class LatencyComparison {
     run(LatencyRow.LOADS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(LatencyRow.VECTORS, (rounds, rows) -> new Neighbours(rounds).run(rows));
     run(Set.of(LatencyRow.CLUSTER_VERIFY), (rounds, rows) -> new Neighbours(rounds).run(rows));
-    run(Set.of(LatencyRow.CLUSTER_BACKFILL), (rounds, _) -> new IdleBackfill(rounds).run());
+    for (LatencyRow row : List.of(LatencyRow.CLUSTER_BACKFILL, LatencyRow.CLUSTER_BACKFILL_PUTS)) {
+      run(Set.of(row), (rounds, _) -> new IdleBackfill(rounds, row).run());
+    }
     if (settings.rows().contains(LatencyRow.CLUSTER_DELAY)) {
       try (DelayProxy proxy = new DelayProxy(Duration.ZERO)) {
         run(

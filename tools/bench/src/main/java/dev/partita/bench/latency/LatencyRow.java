@@ -26,6 +26,8 @@ public enum LatencyRow {
   CLUSTER_VERIFY,
   /** The backfill of large items on three idle nodes, against writing them. */
   CLUSTER_BACKFILL,
+  /** The same beside 20 small puts a second. */
+  CLUSTER_BACKFILL_PUTS,
   /** The latency that a delay between three nodes adds to PutItem, in round trips. */
   CLUSTER_DELAY,
   /** Query of 20 items in a closed loop. */
@@ -50,7 +52,8 @@ public enum LatencyRow {
   static final Set<LatencyRow> LOADS = Set.of(NEIGHBOUR_RESTORE, NEIGHBOUR_IMPORT);
   static final Set<LatencyRow> VECTORS = Set.of(VECTOR_BACKFILL, VECTOR_SEARCH);
   static final Set<LatencyRow> OVERLOAD = Set.of(OVERLOAD_PUT, OVERLOAD_INDEXED, OVERLOAD_BATCH);
-  static final Set<LatencyRow> CLUSTERS = Set.of(CLUSTER_VERIFY, CLUSTER_BACKFILL, CLUSTER_DELAY);
+  static final Set<LatencyRow> CLUSTERS =
+      Set.of(CLUSTER_VERIFY, CLUSTER_BACKFILL, CLUSTER_BACKFILL_PUTS, CLUSTER_DELAY);
   static final Set<LatencyRow> LARGE = Set.of(GROWTH, SOAK);
 
   /** The rows that a word of the command line selects; empty if it is unknown. */
