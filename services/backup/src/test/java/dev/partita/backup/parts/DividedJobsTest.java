@@ -3,14 +3,28 @@ package dev.partita.backup.parts;
 import static dev.partita.backup.parts.MemoryCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.Formats;
+import dev.partita.engine.group.GroupCommand;
+import dev.partita.engine.group.Images;
+import dev.partita.engine.group.ItemWrite;
+import dev.partita.engine.group.Outcome;
+import dev.partita.engine.group.TransactionItem;
+import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.model.AttributeValue;
+import dev.partita.model.Item;
 import java.time.Duration;
+import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -84,6 +98,38 @@ class DividedJobsTest {
     jobs.checkRestore();
     assertEvenTraffic();
     assertEvenCopy();
+  }
+
+  /** Its node may not know yet that the load has ended, so the groups must reject it. */
+  @Test
+  void anAbandonedAttemptCannotWriteToTheActiveTable() throws Exception {
+    archive();
+    AtomicReference<TableDescriptor> loading = new AtomicReference<>();
+    cluster.hook = (_, _, _) -> loading.compareAndSet(null, cluster.table("copy"));
+    jobs.startRestore();
+    jobs.checkRestore();
+    TableDescriptor table = loading.get();
+    assertNotNull(table.derived().load());
+    for (String name : jobs.items.keySet()) {
+      Item stale = Item.of(Map.of("p", new AttributeValue.StringValue(name)));
+      byte[] key = ItemKeys.ofItem(table, stale);
+      PartitionPlacement place = table.partitionMap().placement(key);
+      TransactionItem write =
+          new TransactionItem(
+              place.partition(),
+              table.tableId(),
+              table.schemaVersion(),
+              key,
+              new ItemWrite.Put(stale, null),
+              Images.NONE);
+      CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+      cluster
+          .node
+          .group(place)
+          .submit(new GroupCommand.ApplyItems(List.of(write), 1, outcome::complete));
+      outcome.join();
+    }
+    jobs.checkCopy();
   }
 
   @Test
