@@ -26,6 +26,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One attempt at a partition of a backfill, usually on the leader of its group: reads keys a chunk
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * that they do not cause writes to be throttled.
  */
 final class BackfillWalker implements Task {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BackfillWalker.class);
+
+  private static final long LOGGED_BYTES_MIN = 1 << 20;
   private static final int PART_ITEMS_MAX = 128;
   private static final int PARTS_SENT_MAX = 2;
 
@@ -194,6 +199,10 @@ final class BackfillWalker implements Task {
       return millis;
     }
     context.report(new Part(checkpoint.encode(), /* finished= */ true));
+    if (groups.isReplicated() && checkpoint.bytesDone() >= LOGGED_BYTES_MIN) {
+      LOGGER.info(
+          "Backfilled a partition with {} bytes: {}", checkpoint.bytesDone(), partition.value());
+    }
     return DONE;
   }
 

@@ -1,26 +1,22 @@
 package dev.partita.conformance.growth;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ServerCluster;
+import dev.partita.conformance.ServerCluster.Host;
+import dev.partita.conformance.growth.BulkJobs.Job;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -29,75 +25,42 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Six nodes share backups, restores, exports and imports, which survive kills and moves. */
+/** Six nodes share backups, restores, exports, imports and backfills, which survive kills. */
 @Tag("slow")
 @Tag("long")
 class BulkPartsTest {
   private static final int NODES = 6;
-  private static final int ITEMS = 1_500;
-  private static final int ITEM_BYTES = 6_000;
-
-  /** Gives each group two partitions. */
-  private static final String THROUGHPUT =
-      "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':11999}";
+  private static final int PARTITIONS = 2 * NODES;
 
   @TempDir private Path directory;
+  @AutoClose private HeldStore store;
   @AutoClose private ServerCluster cluster;
   @AutoClose private Operator operator;
-  private final Map<String, Integer> items = new TreeMap<>();
+  private BulkJobs jobs;
 
   @BeforeEach
   void start() throws Exception {
-    Files.createDirectories(directory.resolve("objects/lake"));
-    cluster = ServerCluster.startSteady(NODES, directory);
+    store = new HeldStore();
+    Host host = Host.STEADY.with(store.environment());
+    cluster = ServerCluster.start(Collections.nCopies(NODES, host), directory, "--test-controls");
     operator = new Operator(cluster);
-    operator.awaitHealthy();
+    awaitLeaders();
     operator.command(0, "cluster balance --pause");
-    Operator.await(() -> "each node leads a data group: " + operator.groups(), this::spreadLeaders);
-    operator.createTable("source", THROUGHPUT);
-    Random random = new Random(1);
-    byte[] noise = new byte[ITEM_BYTES];
-    for (int first = 0; first < ITEMS; first += 25) {
-      List<String> puts = new ArrayList<>();
-      for (int number = first; number < first + 25; number++) {
-        random.nextBytes(noise);
-        String value = Base64.getEncoder().encodeToString(noise);
-        items.put("item" + number, value.hashCode());
-        puts.add(
-            "{'PutRequest':{'Item':{'p':{'S':'item%d'},'v':{'B':'%s'}}}}".formatted(number, value));
-      }
-      Patience.await(
-          "a batch is written",
-          () ->
-              operator
-                  .call("BatchWriteItem", "{'RequestItems':{'source':" + puts + "}}")
-                  .path("UnprocessedItems")
-                  .isEmpty());
-    }
-    operator.call(
-        "UpdateContinuousBackups",
-        "{'TableName':'source','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}");
+    jobs = new BulkJobs(operator::call, PARTITIONS);
+    jobs.fill(3_000, 6_000);
   }
 
-  /**
-   * The placement counts the metadata group as a leadership, and may give another node two data
-   * groups. Work follows the leaders, so that node would do twice its share.
-   */
-  private boolean spreadLeaders() {
-    List<Operator.Group> groups =
-        operator.groups().values().stream().filter(group -> group.id() > 0).toList();
-    List<Integer> leaders = groups.stream().map(Operator.Group::leader).toList();
-    for (Operator.Group group : groups) {
-      Optional<Integer> idle =
-          group.replicas().stream().filter(node -> !leaders.contains(node)).findFirst();
-      if (!leaders.contains(-1)
-          && Collections.frequency(leaders, group.leader()) > 1
-          && idle.isPresent()) {
-        operator.command(0, "cluster lead node" + idle.get() + " " + group.id());
-        return false;
-      }
-    }
-    return !leaders.contains(-1) && Set.copyOf(leaders).size() == NODES;
+  private void awaitLeaders() {
+    operator.awaitHealthy();
+    Operator.await(
+        () -> "each node leads a data group: " + operator.groups(),
+        () ->
+            operator.groups().values().stream()
+                    .filter(group -> group.id() > 0 && group.isLed())
+                    .map(Operator.Group::leader)
+                    .distinct()
+                    .count()
+                == NODES);
   }
 
   @AfterEach
@@ -109,108 +72,96 @@ class BulkPartsTest {
 
   @Test
   void theNodesShareEachJobAndTheirLossChangesNoResult() {
-    String backup = awaitBackup(startBackup());
-    assertEven("bytes read for the backup", logged("Scanned a part of archive " + id(backup)));
-    startRestore(backup, "restored");
-    assertItems("restored");
+    Job backup = jobs.backUp();
+    jobs.assertItems(jobs.restore(backup, "restored"));
+    assertEven("bytes read for the backup", logged("Scanned a part of archive " + backup.id()));
     assertEven("items loaded by the restore", logged("Restored a part of table restored"));
     assertEven("bytes stored by the restore", stored("restored"));
-    String export = awaitExport(startExport());
+    Job export = jobs.export();
+    jobs.assertItems(jobs.importFrom(export, "imported"));
     assertEven("items exported", logged("Exported a part of table source"));
-    startImport(export, "imported");
-    assertItems("imported");
     assertEven("records read by the import", logged("Imported a part of table imported"));
     assertEven("bytes stored by the import", stored("imported"));
+    jobs.assertItems(jobs.backfill("restored"));
+    assertEven("bytes read for the backfill", logged("Backfilled a partition"));
+    jobs.delete("restored");
+    killWorkersAndCoordinators(backup, export);
+  }
 
-    // The metadata leader also leads a data group, so a worker dies with the coordinator.
-    int victim = operator.leader(0);
-    startRestore(backup, "restored-again");
-    startImport(export, "imported-again");
-    backup = startBackup();
-    export = startExport();
-    cluster.kill(victim);
+  private void killWorkersAndCoordinators(Job oldBackup, Job oldExport) {
+    holdJobsHalfway(oldBackup);
+    Job restore = jobs.restore(oldBackup, "restored-again");
+    Job load = jobs.importFrom(oldExport, "imported-again");
+    Job backup = jobs.backUp();
+    Job export = jobs.export();
+    Job backfill = jobs.backfill("imported");
+    for (String id : List.of(oldBackup.id(), oldExport.id(), backup.id(), export.id())) {
+      store.awaitHeld(id);
+    }
+    Runnable assertUnfinished =
+        () ->
+            List.of(restore, load, backup, export, backfill)
+                .forEach(job -> assertFalse(jobs.isComplete(job), job::toString));
+
+    List<Integer> coordinators = List.of(operator.leader(0), owner());
+    kill(IntStream.range(0, NODES).filter(n -> !coordinators.contains(n)).min().orElseThrow());
+    assertUnfinished.run();
+    kill(owner());
+    assertUnfinished.run();
+    kill(operator.leader(0));
+    assertUnfinished.run();
     Operator.Partition moved = operator.partitions("source").getFirst();
-    cluster.relaunch(victim);
     operator.post("cluster/move", Operator.move(moved, moved.group() % NODES + 1));
-    assertItems("restored-again");
-    assertItems("imported-again");
-    startRestore(awaitBackup(backup), "from-backup");
-    startImport(awaitExport(export), "from-export");
-    assertItems("from-backup");
-    assertItems("from-export");
+    operator.awaitNoMoves();
+
+    store.release();
+    delayIndexes("off");
+    List.of(restore, load, backfill).forEach(jobs::assertItems);
+    List.of("restored-again", "imported-again", "imported").forEach(jobs::delete);
+    jobs.assertItems(jobs.restore(backup, "from-backup"));
+    jobs.assertItems(jobs.importFrom(export, "from-export"));
   }
 
-  private static String id(String arn) {
-    return arn.substring(arn.lastIndexOf('/') + 1);
+  /** Lets some parts of each job finish. A part of a restore needs about five requests. */
+  private void holdJobsHalfway(Job restored) {
+    delayIndexes("hold");
+    Map<String, Integer> counts = new ConcurrentHashMap<>();
+    store.hold(request -> {
+      boolean isLake = request.contains("/lake/");
+      String job = request.replaceFirst(isLake ? "/[^/]*$" : "/[^/]*/[^/]*$", "");
+      int count = counts.merge(job, 1, Integer::sum);
+      return isLake || request.startsWith("PUT")
+          ? count > 2
+          : request.contains(restored.id()) && count > 3 * PARTITIONS;
+    });
   }
 
-  private String startBackup() {
-    return operator
-        .call("CreateBackup", "{'TableName':'source','BackupName':'daily'}")
-        .at("/BackupDetails/BackupArn")
-        .asText();
+  private void delayIndexes(String delay) {
+    operator.post(
+        "test-controls/delay-indexes", "{'TableName':'imported','Delay':'" + delay + "'}");
   }
 
-  private String awaitBackup(String arn) {
-    await("DescribeBackup", "{'BackupArn':'" + arn + "'}", "\"AVAILABLE\"");
-    return arn;
+  /** The coordinator of the source's backups and exports. */
+  private int owner() {
+    return Patience.awaitValue(
+        () -> "a node reports the source's recovery",
+        () ->
+            IntStream.range(0, NODES)
+                .boxed()
+                .filter(node ->
+                    operator
+                        .getOnce(node, "metrics")
+                        .body()
+                        .lines()
+                        .anyMatch(line -> line.matches("partita_recovery_lag_seconds.*source.*")))
+                .findAny());
   }
 
-  private void startRestore(String backup, String table) {
-    operator.call(
-        "RestoreTableFromBackup",
-        "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(backup, table));
-  }
-
-  private String startExport() {
-    String table = "arn:aws:dynamodb:us-east-1:000000000000:table/source";
-    return operator
-        .call("ExportTableToPointInTime", "{'TableArn':'" + table + "','S3Bucket':'lake'}")
-        .at("/ExportDescription/ExportArn")
-        .asText();
-  }
-
-  private String awaitExport(String arn) {
-    JsonNode ended = await("DescribeExport", "{'ExportArn':'" + arn + "'}", "EndTime");
-    assertEquals(ITEMS, ended.at("/ExportDescription/ItemCount").asInt(), ended::toString);
-    return arn;
-  }
-
-  private void startImport(String export, String table) {
-    operator.call(
-        "ImportTable",
-        """
-        {'S3BucketSource':{'S3Bucket':'lake','S3KeyPrefix':'AWSDynamoDB/%s/data/'},
-        'InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP','TableCreationParameters':{
-        'TableName':'%s','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],
-        'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],%s}}\
-        """
-            .formatted(id(export), table, THROUGHPUT));
-  }
-
-  private JsonNode await(String operation, String body, String expected) {
-    Operator.await(
-        () -> expected + " in " + operator.call(operation, body),
-        () -> operator.call(operation, body).toString().contains(expected));
-    return operator.call(operation, body);
-  }
-
-  private void assertItems(String table) {
-    String name = "{'TableName':'" + table + "'";
-    await("DescribeTable", name + "}", "\"TableStatus\":\"ACTIVE\"");
-    Map<String, Integer> found = new TreeMap<>();
-    String start = "";
-    do {
-      JsonNode page = operator.call("Scan", name + ",'ConsistentRead':true" + start + "}");
-      page.required("Items")
-          .forEach(
-              item -> found.put(item.at("/p/S").asText(), item.at("/v/B").asText().hashCode()));
-      start =
-          page.has("LastEvaluatedKey")
-              ? ",'ExclusiveStartKey':" + page.get("LastEvaluatedKey")
-              : "";
-    } while (!start.isEmpty());
-    assertEquals(items, found, table);
+  private void kill(int node) {
+    cluster.kill(node);
+    cluster.relaunch(node);
+    cluster.nodes().get(node).awaitReady();
+    awaitLeaders();
   }
 
   /** By node, the sum over the log lines of its finished parts. */

@@ -48,6 +48,7 @@ final class Deployment implements AutoCloseable {
   private final Map<Integer, ServerProcess> nodes = new ConcurrentHashMap<>();
   private final List<InProcessServer> inProcess = new ArrayList<>();
   private final Map<Integer, URI> addresses = new ConcurrentHashMap<>();
+  private final Map<String, String> moreSettings = new HashMap<>();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -94,6 +95,11 @@ final class Deployment implements AutoCloseable {
 
   private static ServerSocket bind(int port) throws IOException {
     return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+  }
+
+  /** Adds environment variables for the nodes that start from now on. */
+  void set(Map<String, String> environment) {
+    moreSettings.putAll(environment);
   }
 
   int size() {
@@ -165,7 +171,7 @@ final class Deployment implements AutoCloseable {
   }
 
   private Map<String, String> settings(int node) {
-    Map<String, String> environment = new HashMap<>();
+    Map<String, String> environment = new HashMap<>(moreSettings);
     environment.put("PARTITA_REPLICATION_GROUPS", Integer.toString(groups));
     if (size > 1) {
       environment.put("PARTITA_CLUSTER", "upgrade");

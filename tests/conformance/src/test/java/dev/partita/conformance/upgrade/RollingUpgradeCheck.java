@@ -95,7 +95,7 @@ class RollingUpgradeCheck {
   }
 
   /** Retries while there is no leader, or a restarted node has not reconnected. */
-  private static HttpResponse<String> finalizeAt(JsonClient client) {
+  static HttpResponse<String> finalizeAt(JsonClient client) {
     List<HttpResponse<String>> responses = new ArrayList<>();
     Patience.await(
         () -> "finalize is decided: " + responses.getLast().body(),
