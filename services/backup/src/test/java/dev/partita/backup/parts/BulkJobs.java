@@ -71,24 +71,26 @@ final class BulkJobs {
     return ItemKeyFormat.hash(key.getBytes(StandardCharsets.UTF_8));
   }
 
+  static Item item(String key, byte[] value) {
+    return Item.of(
+        Map.of(
+            "p",
+            new AttributeValue.StringValue(key),
+            "c",
+            new AttributeValue.NumberValue(DecimalNumber.of(1)),
+            "v",
+            new AttributeValue.BinaryValue(Bytes.wrap(value))));
+  }
+
   /** Writes items that do not compress. */
   void put(int count, int bytes, LongPredicate hasHash) {
-
     for (int number = 0, written = 0; written < count; number++) {
       String key = bytes + "-" + number;
       if (hasHash.test(hash(key))) {
         byte[] noise = new byte[bytes];
         random.nextBytes(noise);
         items.put(key, noise);
-        Item item =
-            Item.of(
-                Map.of(
-                    "p",
-                    new AttributeValue.StringValue(key),
-                    "c",
-                    new AttributeValue.NumberValue(DecimalNumber.of(1)),
-                    "v",
-                    new AttributeValue.BinaryValue(Bytes.wrap(noise))));
+        Item item = item(key, noise);
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         TableDescriptor table = cluster.table(SOURCE);
         cluster

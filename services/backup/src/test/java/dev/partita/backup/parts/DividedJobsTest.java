@@ -16,12 +16,10 @@ import dev.partita.engine.group.TransactionItem;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableDescriptor;
-import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -111,7 +109,7 @@ class DividedJobsTest {
     TableDescriptor table = loading.get();
     assertNotNull(table.derived().load());
     for (String name : jobs.items.keySet()) {
-      Item stale = Item.of(Map.of("p", new AttributeValue.StringValue(name)));
+      Item stale = BulkJobs.item(name, new byte[1]);
       byte[] key = ItemKeys.ofItem(table, stale);
       PartitionPlacement place = table.partitionMap().placement(key);
       TransactionItem write =
