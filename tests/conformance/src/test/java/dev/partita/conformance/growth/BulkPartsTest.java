@@ -41,7 +41,8 @@ class BulkPartsTest {
   @BeforeEach
   void start() throws Exception {
     store = new HeldStore();
-    Host host = Host.STEADY.with(store.environment());
+    // A restarted node then gets its leadership back within seconds.
+    Host host = Host.STEADY.with(store.environment()).with(QuickBalancer.SETTINGS);
     cluster = ServerCluster.start(Collections.nCopies(NODES, host), directory, "--test-controls");
     operator = new Operator(cluster);
     awaitLeaders();
