@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 
 /** Starts each kind of bulk job on one set of items, and checks its result against them. */
 public final class BulkJobs {
   private static final int BATCH_BYTES = 1 << 20;
 
-  private final BiFunction<String, String, JsonNode> api;
+  private final Api api;
   private final String capacity;
   private final Map<String, Integer> items = new TreeMap<>();
+
+  /** Calls DynamoDB. Apostrophes in a request mean quotes. */
+  public interface Api {
+    JsonNode call(String operation, String request);
+  }
 
   /** A job's resource, and how to tell that it is complete. */
   public record Job(String name, String describe, String request, String complete) {
@@ -31,10 +35,9 @@ public final class BulkJobs {
   /**
    * Jobs on the table {@code source}.
    *
-   * @param api takes an operation and its request, with apostrophes for quotes
    * @param partitions of each table and index
    */
-  public BulkJobs(BiFunction<String, String, JsonNode> api, int partitions) {
+  public BulkJobs(Api api, int partitions) {
     this.api = api;
     this.capacity =
         "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':%d}"
@@ -51,7 +54,7 @@ public final class BulkJobs {
 
   /** Creates the source with items that do not compress, and enables its recovery. */
   public void fill(int count, int itemBytes) {
-    api.apply("CreateTable", definition("source"));
+    api.call("CreateTable", definition("source"));
     await(table("source"));
     Random random = new Random(1);
     byte[] noise = new byte[itemBytes];
@@ -67,9 +70,9 @@ public final class BulkJobs {
       String batch = "{'RequestItems':{'source':" + puts + "}}";
       Patience.await(
           "a batch is written",
-          () -> api.apply("BatchWriteItem", batch).path("UnprocessedItems").isEmpty());
+          () -> api.call("BatchWriteItem", batch).path("UnprocessedItems").isEmpty());
     }
-    api.apply(
+    api.call(
         "UpdateContinuousBackups",
         "{'TableName':'source',"
             + "'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}");
@@ -82,7 +85,7 @@ public final class BulkJobs {
 
   public Job backUp() {
     String arn =
-        api.apply("CreateBackup", "{'TableName':'source','BackupName':'daily'}")
+        api.call("CreateBackup", "{'TableName':'source','BackupName':'daily'}")
             .at("/BackupDetails/BackupArn")
             .asText();
     return new Job(arn, "DescribeBackup", "{'BackupArn':'" + arn + "'}", "\"AVAILABLE\"");
@@ -91,7 +94,7 @@ public final class BulkJobs {
   /** Waits for a backup, and starts its restore. */
   public Job restore(Job backup, String table) {
     await(backup);
-    api.apply(
+    api.call(
         "RestoreTableFromBackup",
         "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(backup.name, table));
     return table(table);
@@ -100,7 +103,7 @@ public final class BulkJobs {
   public Job export() {
     String table = describe(table("source")).at("/Table/TableArn").asText();
     String arn =
-        api.apply("ExportTableToPointInTime", "{'TableArn':'" + table + "','S3Bucket':'lake'}")
+        api.call("ExportTableToPointInTime", "{'TableArn':'" + table + "','S3Bucket':'lake'}")
             .at("/ExportDescription/ExportArn")
             .asText();
     return new Job(arn, "DescribeExport", "{'ExportArn':'" + arn + "'}", "EndTime");
@@ -111,7 +114,7 @@ public final class BulkJobs {
     JsonNode ended = await(export);
     assertEquals(items.size(), ended.at("/ExportDescription/ItemCount").asInt(), ended::toString);
     String arn =
-        api.apply(
+        api.call(
                 "ImportTable",
                 """
                 {'S3BucketSource':{'S3Bucket':'lake','S3KeyPrefix':'AWSDynamoDB/%s/data/'},
@@ -126,7 +129,7 @@ public final class BulkJobs {
 
   /** Adds an index of all attributes to a table. */
   public Job backfill(String table) {
-    api.apply(
+    api.call(
         "UpdateTable",
         """
         {'TableName':'%s','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],
@@ -139,7 +142,7 @@ public final class BulkJobs {
   }
 
   public JsonNode describe(Job job) {
-    return api.apply(job.describe, job.request);
+    return api.call(job.describe, job.request);
   }
 
   public boolean isComplete(Job job) {
@@ -164,7 +167,7 @@ public final class BulkJobs {
                 job.complete.contains("Index") ? "'IndexName':'copy'" : "'ConsistentRead':true");
     Map<String, Integer> found = new TreeMap<>();
     for (String start = ""; start != null; ) {
-      JsonNode page = api.apply("Scan", members + start + "}");
+      JsonNode page = api.call("Scan", members + start + "}");
       for (JsonNode item : page.required("Items")) {
         found.put(item.at("/p/S").asText(), item.at("/v/B").asText().hashCode());
       }
@@ -176,6 +179,6 @@ public final class BulkJobs {
 
   /** Frees the quota of a table. */
   public void delete(String table) {
-    api.apply("DeleteTable", table(table).request);
+    api.call("DeleteTable", table(table).request);
   }
 }

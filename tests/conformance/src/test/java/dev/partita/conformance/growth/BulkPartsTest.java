@@ -131,7 +131,7 @@ class BulkPartsTest {
       boolean isLake = request.contains("/lake/");
       String job = request.replaceFirst(isLake ? "/[^/]*$" : "/[^/]*/[^/]*$", "");
       int count = counts.merge(job, 1, Integer::sum);
-      return isLake || request.startsWith("PUT")
+      return (isLake || request.startsWith("PUT"))
           ? count > 2
           : request.contains(restored.id()) && count > 3 * PARTITIONS;
     });
