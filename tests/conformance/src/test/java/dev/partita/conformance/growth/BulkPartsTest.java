@@ -41,7 +41,7 @@ class BulkPartsTest {
   @BeforeEach
   void start() throws Exception {
     store = new HeldStore();
-    // A restarted node then gets its leadership back within seconds.
+    // The leaders then reach their places within seconds.
     Host host = Host.STEADY.with(store.environment()).with(QuickBalancer.SETTINGS);
     cluster = ServerCluster.start(Collections.nCopies(NODES, host), directory, "--test-controls");
     operator = new Operator(cluster);
@@ -162,7 +162,7 @@ class BulkPartsTest {
     cluster.kill(node);
     cluster.relaunch(node);
     cluster.nodes().get(node).awaitReady();
-    awaitLeaders();
+    operator.awaitHealthy();
   }
 
   /** By node, the sum over the log lines of its finished parts. */
