@@ -1,5 +1,7 @@
 package dev.partita.engine.cluster;
 
+import dev.partita.engine.controlplane.BackfillParts;
+
 /**
  * Every kind of request between the nodes of a cluster; see {@link dev.partita.base.Transport}. A
  * number never changes and is never reused. {@code docs/internals/formats.md} lists them.
@@ -41,7 +43,10 @@ public enum PeerMessage {
   LINK_REPORT(76),
   STATUS_RELAY(77),
   LEADER_TRANSFER(78),
-  ACTIVITY(79);
+  ACTIVITY(79),
+  JOB_PART(90),
+  SCAN_PART(91),
+  BACKFILL_PART(BackfillParts.MESSAGE_KIND);
 
   private final int kind;
 
