@@ -14,7 +14,7 @@ package dev.partita.base;
  */
 public record Formats(int oldest, int newest) {
   /** Those of this version of Partita. */
-  public static final Formats CURRENT = new Formats(2, 11);
+  public static final Formats CURRENT = new Formats(2, 12);
 
   /**
    * Checks the range.

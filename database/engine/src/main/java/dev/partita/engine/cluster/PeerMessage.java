@@ -41,7 +41,10 @@ public enum PeerMessage {
   LINK_REPORT(76),
   STATUS_RELAY(77),
   LEADER_TRANSFER(78),
-  ACTIVITY(79);
+  ACTIVITY(79),
+  JOB_PART(90),
+  SCAN_PART(91),
+  BACKFILL_PART(92);
 
   private final int kind;
 
