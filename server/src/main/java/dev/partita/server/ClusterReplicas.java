@@ -4,6 +4,7 @@ import dev.partita.engine.group.Groups;
 import dev.partita.engine.placement.GroupMembers;
 import dev.partita.engine.placement.LocalReplicas;
 import dev.partita.replication.ratis.RatisLog;
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,8 +15,10 @@ final class ClusterReplicas implements LocalReplicas {
   private final ReplicatedStores stores;
   private final NodeReplicas replicas;
   private final Groups groups;
+  private final Path directory;
 
-  ClusterReplicas(ReplicatedStores stores, NodeReplicas replicas, Groups groups) {
+  ClusterReplicas(ReplicatedStores stores, NodeReplicas replicas, Groups groups, Path directory) {
+    this.directory = directory;
     this.stores = stores;
     this.replicas = replicas;
     this.groups = groups;
@@ -49,6 +52,11 @@ final class ClusterReplicas implements LocalReplicas {
   @Override
   public OptionalLong freeBytes() {
     return stores.freeBytes();
+  }
+
+  @Override
+  public long diskBytes() {
+    return directory.toFile().getTotalSpace();
   }
 
   @Override

@@ -153,7 +153,10 @@ final class DataGroups implements AutoCloseable {
       this.groups = cluster == null ? new Groups(opened) : clusterGroups(basics, cluster, opened);
       int replicasMax = ReplicaLimit.of(configuration, basics.regionCount());
       this.hosted = new NodeReplicas(directory, stores, opener, groups, replicasMax);
-      this.replicas = replicated == null ? null : new ClusterReplicas(replicated, hosted, groups);
+      this.replicas =
+          replicated == null
+              ? null
+              : new ClusterReplicas(replicated, hosted, groups, directory.path());
       if (cluster != null) {
         cluster.seat().founded().write(directory);
       }

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.BalanceStatus.State;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
@@ -181,6 +182,11 @@ final class BalanceLoop {
     String problem = problem(taken);
     if (problem != null) {
       status = new BalanceStatus(State.WAITING, problem);
+      return;
+    }
+    Membership sized = DiskShares.recorded(taken.membership, taken.disks(), /* comingBytes= */ 0);
+    if (!sized.equals(taken.membership) && !BalancePause.isSet(catalog)) {
+      runner.store(taken.membership, sized, _ -> {});
       return;
     }
     ClusterView view = new ClusterView(taken, catalog, changes.moves(), backoffs);

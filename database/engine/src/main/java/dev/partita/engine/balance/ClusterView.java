@@ -199,7 +199,12 @@ final class ClusterView {
     coming.forEach((node, bytes) ->
         disks.computeIfPresent(
             node,
-            (_, disk) -> new Disk(disk.sizeBytes(), disk.usedBytes() + bytes, disk.complete())));
+            (_, disk) ->
+                new Disk(
+                    disk.sizeBytes(),
+                    disk.usedBytes() + bytes,
+                    disk.complete(),
+                    disk.totalBytes())));
     return new DiskUse(disks, reported.groupBytes(), reported.silent());
   }
 

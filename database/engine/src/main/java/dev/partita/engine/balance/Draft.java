@@ -5,6 +5,7 @@ import static dev.partita.engine.balance.Dimension.LOAD;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * The cluster as it would be after the steps proposed so far, and what a further change would gain.
  *
  * <p>The cost of a dimension is the sum of the squared relative deviations of all nodes from the
- * mean. A gain is a decrease of that cost. The excess counts only deviations beyond {@link #MILD}.
+ * mean, each weighted by its share. A gain is a decrease of that cost. The excess counts only
+ * deviations beyond {@link #MILD}.
  */
 final class Draft {
   /** The balancer stops this near to the mean. */
@@ -81,16 +83,18 @@ final class Draft {
     this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
     this.outlook = cluster.outlook();
+    List<ClusterNode> members =
+        membership.members().stream()
+            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
+            .toList();
+    DiskShares shares = new DiskShares(members);
     for (ClusterLoad.Node node : cluster.nodes()) {
-      Host host = new Host(node, Objects.requireNonNull(membership.find(node.id())).zone());
+      String zone = Objects.requireNonNull(membership.find(node.id())).zone();
+      Host host = new Host(node, zone, shares.of(node.id()));
       hosts.add(host);
       hostsById.put(host.id, host);
     }
-    this.active =
-        membership.members().stream()
-            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
-            .map(ClusterNode::id)
-            .toList();
+    this.active = members.stream().map(ClusterNode::id).toList();
     this.activeNodes = active.size();
     this.writers = hosts.stream().mapToInt(host -> host.writers).sum() + activeNodes - hosts.size();
     for (GroupLoad group : cluster.groups()) {
@@ -108,7 +112,8 @@ final class Draft {
     for (Dimension dimension : Dimension.values()) {
       double most = hosts.stream().mapToDouble(host -> host.amount(dimension)).max().orElse(0);
       double sum = hosts.stream().mapToDouble(host -> host.amount(dimension)).sum();
-      means[index(dimension)] = most < dimension.minimum(settings) ? 0 : sum / hosts.size();
+      double parts = hosts.stream().mapToDouble(host -> host.share(dimension)).sum();
+      means[index(dimension)] = most < dimension.minimum(settings) ? 0 : sum / parts;
     }
   }
 
@@ -240,10 +245,10 @@ final class Draft {
     return totals[index(dimension)];
   }
 
-  /** A node's amount as a multiple of the mean; 1 if the dimension is not balanced. */
+  /** A node's amount as a multiple of its share; 1 if the dimension is not balanced. */
   double level(Dimension dimension, Host host) {
     double mean = means[index(dimension)];
-    return mean == 0 ? 1 : host.amount(dimension) / mean;
+    return mean == 0 ? 1 : host.scaled(dimension) / mean;
   }
 
   /** What one group should not exceed. */
@@ -260,7 +265,7 @@ final class Draft {
       return 0;
     }
     double change = amount / mean;
-    return -change * (2 * (host.amount(dimension) / mean - 1) + change);
+    return -change * (2 * (host.scaled(dimension) / mean - 1) + change / host.share(dimension));
   }
 
   /** By how much the excess of the loads grows if a node leads {@code load} more. */

@@ -20,6 +20,9 @@ final class Host {
   /** How many led groups its processors can keep busy: each group has one writer. */
   final int writers;
 
+  /** Its share of the bytes, as a multiple of the mean. */
+  private final double diskShare;
+
   private final List<Bin> led = new ArrayList<>();
   private final List<Bin> held = new ArrayList<>();
   private double load;
@@ -31,7 +34,8 @@ final class Host {
   /** Whether the size of all groups that it holds is known. */
   boolean isSized = true;
 
-  Host(ClusterLoad.Node node, String zone) {
+  Host(ClusterLoad.Node node, String zone, double diskShare) {
+    this.diskShare = diskShare;
     this.id = node.id();
     this.zone = zone;
     this.hasSpace = !node.isShortOfSpace();
@@ -57,6 +61,16 @@ final class Host {
 
   double amount(Dimension dimension) {
     return dimension == Dimension.LOAD ? load : bytes;
+  }
+
+  /** What it should have, as a multiple of the mean. */
+  double share(Dimension dimension) {
+    return dimension == Dimension.LOAD ? 1 : diskShare;
+  }
+
+  /** Its amount, scaled to a node with the mean share. */
+  double scaled(Dimension dimension) {
+    return amount(dimension) / share(dimension);
   }
 
   void add(Dimension dimension, double amount) {

@@ -120,6 +120,7 @@ public final class LoadMeter {
         isShortOfSpace,
         hasHeadroom,
         replicas == null ? OptionalLong.empty() : replicas.freeBytes(),
+        replicas == null ? 0 : replicas.diskBytes(),
         reported);
   }
 

@@ -5,12 +5,15 @@ import dev.partita.engine.controlplane.LoadPlacement;
 import dev.partita.engine.controlplane.LoadSize;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.group.ReplicationGroupId;
+import dev.partita.engine.membership.DiskShares;
+import dev.partita.engine.membership.Membership;
 import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
+import dev.partita.replication.AppendOutcome;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,6 +117,7 @@ final class LoadPlacer implements LoadPlacement {
     String obstacle = null;
     int lacking = plan.groupsLacking(survey.groupsAhead());
     if (lacking > 0) {
+      recordDisks(survey, size);
       obstacle = addGroups(lacking);
       if (obstacle != null) {
         LOGGER.warn("Table {} is loaded into fewer groups than it needs: {}", table, obstacle);
@@ -126,6 +131,17 @@ final class LoadPlacer implements LoadPlacement {
     }
     return remember(
         creation.create(turns.stream().map(ReplicationGroupId::new).toList()), size, survey);
+  }
+
+  /** So that the new groups follow the disks. If this fails, the balancer corrects them later. */
+  private void recordDisks(Survey survey, LoadSize size) throws IOException {
+    UnaryOperator<Membership> change =
+        latest -> DiskShares.recorded(latest, survey.disks(), size.itemBytes());
+    if (!change.apply(survey.membership).equals(survey.membership)) {
+      CompletableFuture<AppendOutcome> ended = new CompletableFuture<>();
+      catalog.changeMembership(change, ended::complete);
+      Blocking.await(() -> ended);
+    }
   }
 
   private Survey survey() throws IOException {

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  *
  * @param hasHeadroom see {@link Headroom}; false for nodes that do not measure it
  * @param freeBytes above the disk's watermark; empty for nodes that do not report it
+ * @param diskBytes the size of the file system; 0 for nodes that do not report it
  * @param replicas those that were asked for and exist
  */
 record NodeReport(
@@ -18,6 +19,7 @@ record NodeReport(
     boolean isShortOfSpace,
     boolean hasHeadroom,
     OptionalLong freeBytes,
+    long diskBytes,
     List<Replica> replicas) {
   /** A replica lists this many of its busiest partitions, and as many of its largest. */
   static final int LISTED = 32;
@@ -35,6 +37,8 @@ record NodeReport(
 
   /** One more than the free bytes, so that 0 stands for unknown. */
   private static final int FREE = 5;
+
+  private static final int DISK = 6;
 
   private static final int ID = 1;
   private static final int BYTES = 2;
@@ -83,7 +87,8 @@ record NodeReport(
             .integer(PROCESSORS, processors)
             .integer(SHORT_OF_SPACE, bit(isShortOfSpace))
             .integer(HEADROOM, bit(hasHeadroom))
-            .integer(FREE, freeBytes.orElse(-1) + 1);
+            .integer(FREE, freeBytes.orElse(-1) + 1)
+            .integer(DISK, diskBytes);
     replicas.forEach(replica -> fields.nested(REPLICA, encode(replica)));
     return fields.toRecord();
   }
@@ -122,6 +127,7 @@ record NodeReport(
         flag(fields, SHORT_OF_SPACE),
         flag(fields, HEADROOM),
         free > 0 ? OptionalLong.of(free - 1) : OptionalLong.empty(),
+        fields.integer(DISK, 0),
         fields.nested(REPLICA).stream().map(NodeReport::replica).toList());
   }
 

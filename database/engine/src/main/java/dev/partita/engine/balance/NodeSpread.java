@@ -76,7 +76,7 @@ final class NodeSpread {
       return;
     }
     List<Host> steady = draft.hosts.stream().filter(this::isSteady).toList();
-    Comparator<Host> ascending = Comparator.comparingDouble(host -> host.amount(dimension));
+    Comparator<Host> ascending = Comparator.comparingDouble(host -> host.scaled(dimension));
     steady.forEach(host ->
         host.bins(dimension).sort(Comparator.comparingDouble(bin -> bin.amount(dimension))));
     List<Host> donors = new ArrayList<>(steady);
@@ -258,10 +258,11 @@ final class NodeSpread {
   }
 
   private String describe(Host host) {
-    return "%s %s (%d%% of the mean)"
+    return "%s %s (%d%% of %s)"
         .formatted(
             host.id,
             dimension.describe(Math.max(0, host.amount(dimension))),
-            Math.round(100 * draft.level(dimension, host)));
+            Math.round(100 * draft.level(dimension, host)),
+            host.share(dimension) == 1 ? "the mean" : "its share");
   }
 }

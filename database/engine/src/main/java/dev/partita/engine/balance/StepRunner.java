@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -245,7 +246,26 @@ final class StepRunner {
 
   /** Stores all changes of placements together, unless the membership has changed since. */
   private void place(List<Step> steps, Membership planned, List<MoveLane> charged) {
-    Membership next = placed(planned, steps);
+    store(
+        planned,
+        placed(planned, steps),
+        result -> {
+          switch (result) {
+            case STORED -> steps.forEach(this::count);
+            case NOT_STORED -> charged.forEach(paidNanos::remove); // Nothing will be copied.
+            case UNKNOWN -> {}
+          }
+        });
+  }
+
+  enum Result {
+    STORED,
+    NOT_STORED,
+    UNKNOWN
+  }
+
+  /** Replaces the membership, unless it is no longer {@code planned}. */
+  void store(Membership planned, Membership next, Consumer<Result> then) {
     AtomicBoolean isCurrent = new AtomicBoolean();
     pending.incrementAndGet();
     catalog.changeMembership(
@@ -255,9 +275,10 @@ final class StepRunner {
         },
         outcome -> {
           if (outcome instanceof AppendOutcome.Applied && isCurrent.get()) {
-            steps.forEach(this::count);
-          } else if (!(outcome instanceof AppendOutcome.Unknown)) {
-            charged.forEach(paidNanos::remove); // Nothing will be copied.
+            then.accept(Result.STORED);
+          } else {
+            then.accept(
+                outcome instanceof AppendOutcome.Unknown ? Result.UNKNOWN : Result.NOT_STORED);
           }
           pending.decrementAndGet();
         });

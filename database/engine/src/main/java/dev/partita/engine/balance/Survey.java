@@ -127,7 +127,8 @@ final class Survey {
         }
       }
       if (report.freeBytes().isPresent()) {
-        disks.put(node, new DiskUse.Disk(used + report.freeBytes().getAsLong(), used, complete));
+        long size = used + report.freeBytes().getAsLong();
+        disks.put(node, new DiskUse.Disk(size, used, complete, report.diskBytes()));
       }
     });
     // Items are counted uncompressed, so the files of a current replica are the better measure.

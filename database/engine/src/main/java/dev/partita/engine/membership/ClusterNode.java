@@ -1,5 +1,6 @@
 package dev.partita.engine.membership;
 
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 
 /**
@@ -11,6 +12,7 @@ import dev.partita.base.NodeId;
  * @param host where other nodes reach it
  * @param port of its requests between nodes; its replicated logs listen at the next one
  * @param replicasMax how many replicas of data groups its memory allows, or {@link #UNKNOWN_LIMIT}
+ * @param diskBytes the size of its file system; 0 while all nodes count as equal
  */
 public record ClusterNode(
     NodeId id,
@@ -20,14 +22,28 @@ public record ClusterNode(
     String host,
     int port,
     State state,
-    int replicasMax) {
+    int replicasMax,
+    long diskBytes) {
   /** The limit of a node for a second after it has joined, and of all nodes before format 6. */
   public static final int UNKNOWN_LIMIT = 0;
 
   /** A node whose limit is not known yet. */
   public ClusterNode(
       NodeId id, int incarnation, long directory, String zone, String host, int port, State state) {
-    this(id, incarnation, directory, zone, host, port, state, UNKNOWN_LIMIT);
+    this(id, incarnation, directory, zone, host, port, state, UNKNOWN_LIMIT, 0);
+  }
+
+  /** A node whose disk is not known. */
+  public ClusterNode(
+      NodeId id,
+      int incarnation,
+      long directory,
+      String zone,
+      String host,
+      int port,
+      State state,
+      int replicasMax) {
+    this(id, incarnation, directory, zone, host, port, state, replicasMax, 0);
   }
 
   /** What the cluster does with a node. */
@@ -42,12 +58,20 @@ public record ClusterNode(
 
   /** The same node in another state. */
   public ClusterNode in(State next) {
-    return new ClusterNode(id, incarnation, directory, zone, host, port, next, replicasMax);
+    return new ClusterNode(
+        id, incarnation, directory, zone, host, port, next, replicasMax, diskBytes);
   }
 
   /** The same node with another limit. */
   public ClusterNode limitedTo(int replicas) {
-    return new ClusterNode(id, incarnation, directory, zone, host, port, state, replicas);
+    return new ClusterNode(
+        id, incarnation, directory, zone, host, port, state, replicas, diskBytes);
+  }
+
+  /** The same node with another disk. */
+  @Internal
+  public ClusterNode withDisk(long bytes) {
+    return new ClusterNode(id, incarnation, directory, zone, host, port, state, replicasMax, bytes);
   }
 
   /** Whether it may carry {@code replicas} of data groups, as far as is known. */
@@ -68,6 +92,6 @@ public record ClusterNode(
   /** The same node at another address. */
   public ClusterNode at(String nextHost, int nextPort) {
     return new ClusterNode(
-        id, incarnation, directory, zone, nextHost, nextPort, state, replicasMax);
+        id, incarnation, directory, zone, nextHost, nextPort, state, replicasMax, diskBytes);
   }
 }

@@ -1,7 +1,7 @@
 package dev.partita.engine.membership;
 
 /**
- * How many replicas, or leaderships, each node should have: the mean, give or take a tenth. {@link
+ * How many replicas, or leaderships, each node should have: its share, give or take a tenth. {@link
  * PlacementPlan} brings counts into this range and the balancer never takes them further out, so
  * neither undoes the other's work.
  */
@@ -10,9 +10,14 @@ record CountRange(int low, int high) {
 
   /** The range for {@code total} over {@code nodes}. */
   static CountRange of(int total, int nodes) {
-    int mean = total / Math.max(1, nodes);
-    int slack = mean / SLACK_DIVISOR;
-    return new CountRange(mean - slack, Math.ceilDiv(total, Math.max(1, nodes)) + slack);
+    return of(total, nodes, /* share= */ 1);
+  }
+
+  /** The same for a node with {@code share} times the mean. */
+  static CountRange of(int total, int nodes, double share) {
+    double due = share * total / Math.max(1, nodes);
+    int slack = (int) due / SLACK_DIVISOR;
+    return new CountRange((int) due - slack, (int) Math.ceil(due) + slack);
   }
 
   /**
@@ -20,7 +25,12 @@ record CountRange(int low, int high) {
    * the counts nearer to the range, above zero if it takes them further out.
    */
   long change(int from, int to) {
-    return cost(from - 1) + cost(to + 1) - cost(from) - cost(to);
+    return step(from, -1) + step(to, 1);
+  }
+
+  /** One node's part of a {@link #change}. */
+  long step(int count, int more) {
+    return cost(count + more) - cost(count);
   }
 
   private long cost(int count) {

@@ -24,8 +24,14 @@ public record DiskUse(Map<NodeId, Disk> disks, Map<Integer, Long> groupBytes, Se
    *     on a shared disk thus make it smaller, not fuller
    * @param usedBytes what its replicas take
    * @param complete the groups whose replicas need no further copy
+   * @param totalBytes of the file system, which unlike {@code sizeBytes} is steady; 0 if unknown
    */
-  public record Disk(long sizeBytes, long usedBytes, Set<Integer> complete) {}
+  public record Disk(long sizeBytes, long usedBytes, Set<Integer> complete, long totalBytes) {
+    /** One whose total is unknown. */
+    public Disk(long sizeBytes, long usedBytes, Set<Integer> complete) {
+      this(sizeBytes, usedBytes, complete, 0);
+    }
+  }
 
   /** How full a copy may make a disk. */
   public enum Fill {

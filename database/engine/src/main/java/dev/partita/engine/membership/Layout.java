@@ -33,15 +33,20 @@ public final class Layout {
   private final Map<Integer, Placement> placements;
   private final Map<NodeId, Holder> holders = new HashMap<>();
 
-  /** The nodes that can take replicas, those with few first. */
+  private final DiskShares shares;
+
+  /** The nodes that can take replicas, those with few for their share first. */
   private final NavigableSet<Holder> byReplicas =
-      new TreeSet<>(Comparator.comparingInt(Holder::replicas).thenComparing(Holder::id));
+      new TreeSet<>(Comparator.comparingDouble(Holder::crowding).thenComparing(Holder::id));
 
   /** How many available nodes each zone has. */
   private final Map<String, Integer> zones = new HashMap<>();
 
   /** Of the available nodes. */
   private int replicaTotal;
+
+  /** Of all nodes, before any edit. */
+  private int placedTotal;
 
   private long edits;
 
@@ -66,7 +71,13 @@ public final class Layout {
     /** Of the copies that it has yet to receive. What leaves it counts until it is deleted. */
     private long comingBytes;
 
-    private Holder(ClusterNode node, boolean isAvailable, DiskUse disks) {
+    /** How many replicas the edits have given it. */
+    private int received;
+
+    private final double diskShare;
+
+    private Holder(ClusterNode node, boolean isAvailable, DiskUse disks, double diskShare) {
+      this.diskShare = diskShare;
       this.disk = disks.disks().get(node.id());
       this.isSilent = disks.silent().contains(node.id());
       this.node = node;
@@ -79,6 +90,14 @@ public final class Layout {
 
     int replicas() {
       return groups.size();
+    }
+
+    private double crowding() {
+      return DiskShares.crowding(replicas(), diskShare);
+    }
+
+    private double dataCrowding() {
+      return DiskShares.crowding(dataReplicas(), diskShare);
     }
 
     int dataReplicas() {
@@ -118,11 +137,16 @@ public final class Layout {
     this.disks = disks;
     this.placements = new HashMap<>(membership.placements());
     Set<NodeId> taking = new HashSet<>(available);
+    this.shares =
+        new DiskShares(
+            membership.members().stream().filter(node -> taking.contains(node.id())).toList());
     membership
         .nodes()
-        .forEach((id, node) -> holders.put(id, new Holder(node, taking.contains(id), disks)));
+        .forEach((id, node) ->
+            holders.put(id, new Holder(node, taking.contains(id), disks, shares.of(id))));
     for (int group : placements.keySet().stream().mapToInt(id -> id).sorted().toArray()) {
       Placement placement = placement(group);
+      placedTotal += placement.nodes().size();
       for (NodeId node : placement.nodes()) {
         Holder holder = holders.get(node);
         if (holder != null) {
@@ -170,6 +194,11 @@ public final class Layout {
     return byReplicas;
   }
 
+  /** Whether all nodes should have about as many replicas. */
+  boolean hasEqualShares() {
+    return shares.areEqual();
+  }
+
   /** Places a group, or changes its placement. */
   public void place(int group, List<NodeId> nodes) {
     List<NodeId> old = nodes(group);
@@ -200,6 +229,7 @@ public final class Layout {
     int place = Collections.binarySearch(holder.groups, group);
     if (isAdded) {
       holder.groups.add(-place - 1, group);
+      holder.received++;
     } else {
       holder.groups.remove(/* index */ place);
     }
@@ -304,8 +334,12 @@ public final class Layout {
    * itself; above zero if that plan would undo the move.
    */
   public long replicaCountChange(NodeId from, NodeId to) {
-    return CountRange.of(replicaTotal, byReplicas.size())
-        .change(holder(from).replicas(), holder(to).replicas());
+    return replicaCountChange(holder(from), -1) + replicaCountChange(holder(to), 1);
+  }
+
+  private long replicaCountChange(Holder holder, int more) {
+    return CountRange.of(replicaTotal, byReplicas.size(), holder.diskShare)
+        .step(holder.replicas(), more);
   }
 
   /** As {@link #replicaCountChange}, for a leadership. */
@@ -316,7 +350,7 @@ public final class Layout {
 
   /**
    * The best node for one more replica: in the zone with the least share, then with disk space to
-   * spare, then with few replicas. Null if none has room.
+   * spare, then with few copies to wait for, then with few replicas. Null if none has room.
    *
    * @param nodes those that have a replica of the group
    * @param gone whose replica it takes; null if it takes none
@@ -332,7 +366,7 @@ public final class Layout {
           && holder.fits(bytes, Fill.NEEDED)) {
         int share = share(nodes, gone, holder.node.zone());
         // Below 1, so that it only decides between equals.
-        double crowding = holder.fits(bytes, Fill.SPREAD) ? 0 : holder.fillWith(bytes);
+        double crowding = holder.fits(bytes, Fill.SPREAD) ? queue(holder) : holder.fillWith(bytes);
         double rank = 2 * (share - least) + (holder.hasFullDisk ? 1 : 0) + crowding;
         if (rank == 0) {
           return holder.id();
@@ -344,6 +378,18 @@ public final class Layout {
       }
     }
     return best;
+  }
+
+  /**
+   * From 0 to a half. A node receives two copies at a time, so a repair is spread as far as the
+   * counts stay in range; beyond that, {@link PlacementPlan} would move the replicas again.
+   */
+  private double queue(Holder holder) {
+    CountRange range = CountRange.of(placedTotal, byReplicas.size(), holder.diskShare);
+    if (membership.format() < DiskShares.FORMAT || holder.replicas() < range.low()) {
+      return 0;
+    }
+    return holder.replicas() < range.high() ? 0.5 - 0.5 / (2 + holder.received) : 0.5;
   }
 
   /** Whether the limit of a node allows one more replica. */
@@ -366,7 +412,7 @@ public final class Layout {
               .filter(holder -> holder.hasRoomFor(1) && !nodes.contains(holder.id()))
               .min(
                   Comparator.comparingInt((Holder holder) -> share(nodes, null, holder.node.zone()))
-                      .thenComparingInt(Holder::dataReplicas)
+                      .thenComparingDouble(Holder::dataCrowding)
                       .thenComparing(Holder::id))
               .orElse(null);
       if (next == null) {

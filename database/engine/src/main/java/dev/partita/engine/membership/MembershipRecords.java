@@ -30,6 +30,7 @@ public final class MembershipRecords {
   private static final int STATE = 5;
   private static final int DIRECTORY = 6;
   private static final int REPLICAS_MAX = 7;
+  private static final int DISK_BYTES = 8;
   private static final int REPLICA = 1;
   private static final int GROUP_STATE = 2;
   private static final int DRAINS = 3;
@@ -146,7 +147,8 @@ public final class MembershipRecords {
           case 2 -> ClusterNode.State.REMOVED;
           default -> ClusterNode.State.ACTIVE;
         },
-        (int) fields.integer(REPLICAS_MAX, ClusterNode.UNKNOWN_LIMIT));
+        (int) fields.integer(REPLICAS_MAX, ClusterNode.UNKNOWN_LIMIT),
+        fields.integer(DISK_BYTES, 0));
   }
 
   private static byte[] encode(ClusterNode node) {
@@ -166,6 +168,9 @@ public final class MembershipRecords {
             .integer(DIRECTORY, node.directory());
     if (node.replicasMax() != ClusterNode.UNKNOWN_LIMIT) {
       fields.integer(REPLICAS_MAX, node.replicasMax());
+    }
+    if (node.diskBytes() != 0) {
+      fields.integer(DISK_BYTES, node.diskBytes());
     }
     return fields.toRecord();
   }

@@ -12,11 +12,12 @@ import java.util.Set;
 
 /**
  * Where the replicas of groups should be: within the nodes' limits, evenly over the {@link Zones},
- * then about as many on each node, and no more changes than that takes. The same input gives the
- * same plan, and a plan that is carried out needs no further change.
+ * then on each node about its {@linkplain DiskShares share}, and no more changes than that takes.
+ * The same input gives the same plan, and a plan that is carried out needs no further change.
  *
- * <p>Sizes only rule out the nodes on whose disks a replica would not fit. The balancer chooses
- * among the placements whose counts are in range, and this plan leaves those alone.
+ * <p>The sizes of groups only rule out the nodes on whose disks a replica would not fit. The
+ * balancer chooses among the placements whose counts are in range, and this plan leaves those
+ * alone.
  */
 public final class PlacementPlan {
   private final Membership membership;
@@ -58,7 +59,8 @@ public final class PlacementPlan {
   @Internal
   public static Membership next(
       Membership membership, int groups, Collection<NodeId> away, Set<NodeId> full, DiskUse disks) {
-    PlacementPlan plan = new PlacementPlan(membership, groups, away, disks);
+    Membership sized = DiskShares.recorded(membership, disks, /* comingBytes= */ 0);
+    PlacementPlan plan = new PlacementPlan(sized, groups, away, disks);
     plan.layout.available().forEach(holder -> holder.hasFullDisk = full.contains(holder.id()));
     // A move can make room on a node at its limit, and so allow a repair that was impossible.
     long edits;
@@ -202,7 +204,10 @@ public final class PlacementPlan {
     Set<String> closedZones = new HashSet<>();
     for (Holder to : layout.available()) {
       if (layout.replicaCountChange(from.id(), to.id()) >= 0) {
-        return false;
+        if (layout.hasEqualShares()) {
+          return false; // The later nodes have at least as many.
+        }
+        continue;
       }
       String zone = to.node.zone();
       if (to.hasFullDisk || closedZones.contains(zone)) {

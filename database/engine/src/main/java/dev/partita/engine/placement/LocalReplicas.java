@@ -32,6 +32,12 @@ public interface LocalReplicas {
     return OptionalLong.empty();
   }
 
+  /** The size of the file system; 0 if it is unknown. */
+  @Internal
+  default long diskBytes() {
+    return 0;
+  }
+
   /** The size of a replica's store, with streams and indexes; 0 if it is unknown. */
   @Internal
   default long storedBytes(int group) {

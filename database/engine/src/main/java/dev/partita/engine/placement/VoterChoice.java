@@ -2,6 +2,7 @@ package dev.partita.engine.placement;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Zones;
 import dev.partita.engine.placement.GroupHosts.Capacity;
@@ -13,7 +14,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the nodes that found a group: in different zones first, then those with few replicas. */
+/**
+ * Chooses the nodes that found a group: in different zones first, then those with few replicas for
+ * their disks.
+ */
 final class VoterChoice {
   private static final int VOTERS = 3;
 
@@ -61,6 +65,7 @@ final class VoterChoice {
         membership.members().stream()
             .filter(node -> node.state() == ClusterNode.State.ACTIVE)
             .toList();
+    DiskShares shares = new DiskShares(active);
     int wanted = Math.clamp(active.size(), 1, VOTERS);
     while (chosen.size() < wanted) {
       chosen.add(
@@ -68,7 +73,9 @@ final class VoterChoice {
               .filter(node -> !chosen.contains(node) && objection(node) == null)
               .min(
                   Comparator.comparing((ClusterNode node) -> sharesZone(node, chosen))
-                      .thenComparingInt(node -> replicas.getOrDefault(node.id(), 0)))
+                      .thenComparingDouble(node ->
+                          DiskShares.crowding(
+                              replicas.getOrDefault(node.id(), 0), shares.of(node.id()))))
               .orElseThrow(() -> tooFew(wanted + " nodes")));
     }
     if (Zones.apply(membership) && Zones.critical(chosen) != null) {

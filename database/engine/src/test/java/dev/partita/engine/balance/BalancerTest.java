@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.BalanceStatus.State;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Membership;
@@ -82,6 +83,26 @@ class BalancerTest {
     cluster.freeBytes = _ -> OptionalLong.of(2L << 30);
     cluster.pass(1_000);
     assertEquals(List.of("move 1>2"), cluster.requests);
+  }
+
+  @Test
+  void storesTheSizesOfUnequalDisksUnlessItIsPaused() {
+    ReportingCluster cluster = new ReportingCluster(4, 4, 4, DiskShares.FORMAT);
+    cluster.bytes = _ -> 4L << 30;
+    cluster.freeBytes = _ -> OptionalLong.of(50L << 30);
+    cluster.diskBytes = node -> node.text().equals("n0") ? 200L << 30 : 100L << 30;
+    cluster.balancer.pause().join();
+    Membership before = cluster.catalog().membership();
+    cluster.pass(DUE);
+    assertEquals(before, cluster.catalog().membership());
+    cluster.balancer.resume().join();
+    cluster.pass(20);
+    Membership sized = cluster.catalog().membership();
+    sized
+        .members()
+        .forEach(node -> assertEquals(cluster.diskBytes.applyAsLong(node.id()), node.diskBytes()));
+    cluster.node.restart();
+    assertEquals(sized, cluster.catalog().membership());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.GroupStatus.State;
@@ -243,7 +244,8 @@ final class ModelCluster {
     Map<NodeId, DiskUse.Disk> disks = new HashMap<>();
     held.forEach((node, own) -> {
       long used = own.stream().mapToLong(sizes::get).sum();
-      disks.put(node, new DiskUse.Disk(diskBytes.applyAsLong(node), used, own));
+      long size = diskBytes.applyAsLong(node);
+      disks.put(node, new DiskUse.Disk(size, used, own, size));
     });
     return new DiskUse(disks, sizes, Set.copyOf(down));
   }
@@ -263,7 +265,13 @@ final class ModelCluster {
   /** Runs a round, and returns whether the cluster is at rest. */
   boolean round() {
     Membership before = membership;
-    List<Step> steps = persistence.next(load(), ++rounds * ROUND_MILLIS);
+    ClusterLoad load = load();
+    membership = DiskShares.recorded(before, load.disks(), 0);
+    if (!membership.equals(before)) {
+      place();
+      return false;
+    }
+    List<Step> steps = persistence.next(load, ++rounds * ROUND_MILLIS);
     if (!steps.isEmpty()) {
       carryOut(steps);
     }

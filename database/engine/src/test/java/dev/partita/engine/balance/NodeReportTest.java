@@ -59,6 +59,7 @@ class NodeReportTest {
               random.nextBoolean(),
               random.nextBoolean(),
               round % 3 == 0 ? OptionalLong.empty() : OptionalLong.of(round % 2 * (number() / 2)),
+              number(),
               Stream.generate(this::replica).limit(random.nextInt(4)).toList());
       byte[] record = report.encode();
       assertEquals(report, NodeReport.decode(record));
@@ -73,7 +74,7 @@ class NodeReportTest {
   void aNodeThatDoesNotMeasureItsHeadroomHasNone() {
     byte[] released = new FieldWriter().integer(1, 4).integer(2, 0).toRecord();
     assertEquals(
-        new NodeReport(4, false, false, OptionalLong.empty(), List.of()),
+        new NodeReport(4, false, false, OptionalLong.empty(), 0, List.of()),
         NodeReport.decode(released));
   }
 
@@ -92,6 +93,7 @@ class NodeReportTest {
             true,
             true,
             OptionalLong.of(most - 1),
+            most,
             Collections.nCopies(100, replica));
     assertTrue(report.encode().length <= NodeReport.bytesMax(100));
   }

@@ -44,6 +44,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
   ToDoubleFunction<PartitionPlacement> load = _ -> 0;
   ToLongFunction<PartitionPlacement> bytes = _ -> 0;
   Function<NodeId, OptionalLong> freeBytes = _ -> OptionalLong.empty();
+  ToLongFunction<NodeId> diskBytes = _ -> 0;
   Runnable beforeReport = () -> {};
   CompletableFuture<Boolean> reporting = CompletableFuture.completedFuture(true);
   CompletableFuture<Optional<byte[]>> cut =
@@ -136,6 +137,7 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
             full.contains(id),
             false,
             freeBytes.apply(id),
+            diskBytes.applyAsLong(id),
             wanted.stream().map(group -> replica(id, group)).toList());
     return reporting.thenApply(_ -> silent.contains(id) ? Optional.empty() : Optional.of(report));
   }
