@@ -200,7 +200,18 @@ final class BalanceLoop {
     Set<Integer> next = new HashSet<>(view.busyGroups());
     next.addAll(runner.start(steps, taken));
     changed = next;
-    status = withOmission(judge(load, steps), taken);
+    status = withOmission(withSizes(judge(load, steps), view), taken);
+  }
+
+  /** Names the groups that stay too large, although nothing is being done about them. */
+  private BalanceStatus withSizes(BalanceStatus status, ClusterView view) {
+    String oversize = persistence.oversize();
+    boolean isBalanced = status.state() == State.BALANCED;
+    if (oversize != null && (isBalanced || status.state() == State.WAITING)) {
+      return new BalanceStatus(
+          State.WAITING, isBalanced ? oversize : status.detail() + "; " + oversize);
+    }
+    return isBalanced ? new BalanceStatus(State.BALANCED, view.remnantsNote()) : status;
   }
 
   /** A cluster is not reported as balanced while a part of it is left out. */

@@ -3,6 +3,7 @@ package dev.partita.engine.balance;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.Backoffs.Subject;
 import dev.partita.engine.balance.NodeReport.Part;
+import dev.partita.engine.balance.NodeReport.Remnant;
 import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.DiskUse;
@@ -19,6 +20,7 @@ import dev.partita.engine.move.MovePhase;
 import dev.partita.engine.move.MoveProgress;
 import dev.partita.model.api.WarmThroughput;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +43,11 @@ final class ClusterView {
   /** What the replicas of a group have reported together. */
   private static final class Sum {
     final Map<Long, Part> parts = new LinkedHashMap<>();
+    List<Remnant> remnants = List.of();
+
+    /** What lies in the group now, with the remnants. */
+    long heldBytes;
+
     long bytes;
     double load;
     boolean isMeasured;
@@ -51,6 +58,7 @@ final class ClusterView {
     this.catalog = catalog;
     this.backoffs = backoffs;
     survey.groups.forEach(group -> sums.put(group, sum(group)));
+    bequeathRemnants();
     moves.forEach(this::anticipate);
     Set<Integer> draining = new HashSet<>(survey.groups);
     draining.removeIf(group -> survey.membership.state(group) != State.DRAINING);
@@ -92,6 +100,8 @@ final class ClusterView {
     Replica led = Objects.requireNonNull(survey.replica(leader, group));
     led.parts().forEach(part -> sum.parts.put(part.id(), part));
     sum.bytes = led.bytes();
+    sum.remnants = led.remnants();
+    sum.heldBytes = led.bytes() + bytes(led.remnants());
     sum.load = led.load();
     // A handover is imminent unless the first node leads or the group is degraded.
     sum.isMeasured =
@@ -115,6 +125,46 @@ final class ClusterView {
         part.load() + other.load(),
         part.dividesLoad(),
         part.dividesBytes());
+  }
+
+  private static long bytes(List<Remnant> remnants) {
+    return remnants.stream().mapToLong(Remnant::bytes).sum();
+  }
+
+  private void bequeathRemnants() {
+    Map<Long, Long> bytes = new HashMap<>();
+    sums.values().forEach(sum -> sum.remnants.forEach(one -> bytes.put(one.id(), one.bytes())));
+    for (TableDescriptor table : catalog.allTables().values()) {
+      PartitionMap map = table.partitionMap();
+      if (!map.retired().isEmpty()) {
+        Remnants.bequeath(map, bytes, (heir, share) -> inherit(map.tableId(), heir, share));
+      }
+    }
+  }
+
+  private void inherit(int mapId, PartitionPlacement heir, long bytes) {
+    Sum sum = sums.get(heir.group().value());
+    if (sum != null) {
+      long id = heir.partition().value();
+      Part own = sum.parts.getOrDefault(id, new Part(mapId, id, 0, 0, false, false));
+      sum.bytes += bytes;
+      sum.parts.put(
+          id,
+          new Part(
+              mapId, id, own.bytes() + bytes, own.load(), own.dividesLoad(), own.dividesBytes()));
+    }
+  }
+
+  /** Names the group that remnants keep furthest beyond the aim; empty if they keep none. */
+  String remnantsNote() {
+    long aim = GroupAim.bytes(survey.membership);
+    return sums.entrySet().stream()
+        .filter(group -> group.getValue().heldBytes > aim && !group.getValue().remnants.isEmpty())
+        .max(Comparator.comparingLong(group -> group.getValue().heldBytes))
+        .map(group ->
+            "group %d keeps %s of change records of former partitions until they expire"
+                .formatted(group.getKey(), Dimension.size(bytes(group.getValue().remnants))))
+        .orElse("");
   }
 
   /** Counts a moving partition for its target. */

@@ -29,17 +29,17 @@ final class Draft {
   /** The balancer stops this near to the mean. */
   static final double MILD = 0.1;
 
-  /** A replica of this size is copied in about an hour. */
-  static final long GROUP_BYTES_MAX = 400_000_000_000L;
-
   /** Dividing a larger group would take hours when its leader becomes saturated. */
   private static final long SOLE_GROUP_BYTES_MAX = 25_000_000_000L;
 
   /** In multiples of the minimum load. One writer is busy at about this load. */
   private static final double GROUP_LOAD_MAX = 50;
 
-  /** While all writers are busy, a group may exceed its even share of the load by this factor. */
+  /** While there can be no more groups, each may exceed its even share by this factor. */
   private static final double GROUP_SHARE_MAX = 1.25;
+
+  /** Groups that are this full on average leave little room for moves; far above a surplus. */
+  private static final double CRAMPED_FILL = 0.65;
 
   /**
    * The giver must stay this much of the mean above where the taker was, or noise moves it back.
@@ -61,6 +61,11 @@ final class Draft {
   /** The hosts, and the active nodes that do not report. */
   final int activeNodes;
 
+  /** See {@link GroupAim}. */
+  final long aimBytes;
+
+  final int groupsMax;
+
   private final Membership membership;
   private final DiskUse disks;
   private final Map<NodeId, Host> hostsById = new HashMap<>();
@@ -80,6 +85,8 @@ final class Draft {
   Draft(ClusterLoad cluster, BalanceSettings settings) {
     this.settings = settings;
     this.membership = cluster.membership();
+    this.aimBytes = GroupAim.bytes(membership);
+    this.groupsMax = GroupAim.groupsMax(membership);
     this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
     this.outlook = cluster.outlook();
@@ -226,6 +233,13 @@ final class Draft {
             || hosts.stream().anyMatch(host -> !host.hasHeadroom && host.keptGroups() > 0));
   }
 
+  /** Whether load may need another group because the others are too full to take partitions. */
+  boolean isCramped() {
+    return keptGroups >= writers
+        && keptGroups < groupsMax
+        && total(BYTES) > CRAMPED_FILL * keptGroups * groupMax(BYTES);
+  }
+
   /**
    * How many groups the cluster should have before any load shows: those for its processors, and
    * for the requested throughput up to one for each writer. Small machines count for neither.
@@ -251,10 +265,11 @@ final class Draft {
     return mean == 0 ? 1 : host.scaled(dimension) / mean;
   }
 
-  /** What one group should not exceed. */
+  /** What one group should not exceed. If the aim would take too many groups, they stay even. */
   double groupMax(Dimension dimension) {
     return dimension == BYTES
-        ? GROUP_BYTES_MAX
+        ? Math.max(
+            (double) aimBytes, GROUP_SHARE_MAX * total(BYTES) / Math.max(groupsMax, keptGroups))
         : Math.max(GROUP_LOAD_MAX * settings.loadMin(), GROUP_SHARE_MAX * total(LOAD) / writers);
   }
 

@@ -8,6 +8,7 @@ import dev.partita.engine.balance.Imbalance.Severity;
 import dev.partita.engine.membership.DiskUse.Fill;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -61,7 +62,7 @@ final class GroupSizes {
   }
 
   private int groupsNeeded() {
-    double forBytes = Math.ceil(draft.total(BYTES) / (SURPLUS_FILL * Draft.GROUP_BYTES_MAX));
+    double forBytes = Math.ceil(draft.total(BYTES) / (SURPLUS_FILL * draft.aimBytes));
     return Math.max(Math.max(draft.initialGroups, draft.writers), (int) forBytes);
   }
 
@@ -105,6 +106,7 @@ final class GroupSizes {
   void relieveOverfull(Dimension dimension, Set<Imbalance> due) {
     List<Bin> sources = new ArrayList<>(overfull(dimension));
     sources.removeIf(bin -> !due.contains(imbalance(dimension, bin)));
+    sources.removeIf(bin -> dimension == BYTES && !isDivisible(bin));
     if (sources.isEmpty()) {
       return;
     }
@@ -117,9 +119,15 @@ final class GroupSizes {
             .filter(bytes -> bytes > 0)
             .min()
             .orElse(0);
+    // So would groups whose room is too small for what some source can give.
+    double fillMax = Transfer.FILL_MAX * draft.groupMax(BYTES);
+    double piece =
+        dimension == BYTES ? sources.stream().mapToDouble(this::piece).max().orElseThrow() : 0;
+    double heldMax = Math.max(fillMax - piece, (1 - Transfer.FILL_MAX) * fillMax);
     List<Bin> roomy =
         draft.bins.stream()
             .filter(bin -> !bin.isDraining() && room(BYTES, bin) > 0 && room(dimension, bin) > 0)
+            .filter(bin -> bin.amount(BYTES) <= heldMax)
             .filter(bin -> draft.fitsDisks(bin, smallest, Fill.NEEDED))
             .toList();
     addGroups(dimension, sources, roomy);
@@ -145,6 +153,56 @@ final class GroupSizes {
     }
   }
 
+  /** Small partitions leave a group only if it is too large and has no others. */
+  private double least(Dimension dimension, Bin source) {
+    double significant = Transfer.significant(dimension, draft.settings);
+    return dimension == BYTES
+            && source.partitions.stream().allMatch(one -> one.bytes() < significant)
+        ? 1
+        : significant;
+  }
+
+  /** The fewest bytes that can leave a group; infinite if none can. */
+  private double piece(Bin source) {
+    double least = least(BYTES, source);
+    return source.partitions.stream()
+        .filter(partition -> partition.bytes() >= least)
+        .mapToDouble(partition -> Transfer.pieceBytes(draft, partition))
+        .min()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+
+  private boolean isDivisible(Bin bin) {
+    return piece(bin) <= Transfer.FILL_MAX * bin.amount(BYTES);
+  }
+
+  /**
+   * The largest group, if it is beyond the aim, and why if that is known. For rounds without steps.
+   */
+  @Nullable String oversize() {
+    List<Bin> large =
+        draft.bins.stream()
+            .filter(bin -> bin.amount(BYTES) > draft.aimBytes && bin.isReady() && !bin.isExcluded)
+            .sorted(Comparator.comparingDouble(bin -> -bin.amount(BYTES)))
+            .toList();
+    if (large.isEmpty()) {
+      return null;
+    }
+    Bin largest = large.getFirst();
+    String cause = "";
+    if (largest.partitions.isEmpty()) {
+      cause = ": none of its partitions can move now";
+    } else if (!isDivisible(largest)) {
+      PartitionLoad most =
+          Collections.max(largest.partitions, Comparator.comparingLong(PartitionLoad::bytes));
+      cause = ": " + most.name() + " cannot be split";
+    } else if (draft.keptGroups() >= draft.groupsMax || draft.groupMax(BYTES) > draft.aimBytes) {
+      cause = ": the nodes' memory and open files allow %d groups".formatted(draft.groupsMax);
+    }
+    String others = large.size() == 1 ? "" : " (%d groups are too large)".formatted(large.size());
+    return describe(BYTES, largest) + cause + others;
+  }
+
   private double room(Dimension dimension, Bin bin) {
     return Transfer.ROOM * draft.groupMax(dimension) - bin.amount(dimension);
   }
@@ -157,6 +215,7 @@ final class GroupSizes {
         dimension,
         source,
         target,
+        least(dimension, source),
         (load, bytes) -> {
           double amount = dimension == LOAD ? load : bytes;
           return Transfer.fits(draft, BYTES, source, target, bytes)
@@ -175,10 +234,10 @@ final class GroupSizes {
             - roomy.stream().mapToDouble(bin -> room(dimension, bin)).sum();
     int targets = roomy.size();
     for (Bin source : sources) {
-      if (lacking <= 0 || (dimension == LOAD && !draft.mayAddGroupForLoad())) {
+      if (lacking <= 0 || !mayAddGroup(dimension)) {
         return;
       }
-      Bin added = targets-- > 0 ? null : possibleGroup(dimension);
+      Bin added = targets-- > 0 ? null : possibleGroup(draft.isCramped() ? BYTES : dimension);
       if (added != null && relief(dimension, source, added) != null) {
         draft.addGroup(added, describe(dimension, source) + ", and the other groups are full");
         lacking -= room(dimension, added);
@@ -186,11 +245,20 @@ final class GroupSizes {
     }
   }
 
+  private boolean mayAddGroup(Dimension dimension) {
+    return dimension == BYTES
+        ? draft.keptGroups() < draft.groupsMax
+        : draft.mayAddGroupForLoad() || draft.isCramped();
+  }
+
+  /** A node with less than half of the mean disk has too few replicas to lead its part. */
   private @Nullable Bin possibleGroup(Dimension dimension) {
     return draft.hosts.stream()
         .filter(host -> host.hasSpace && (dimension == BYTES || host.hasIdleWriter()))
         .filter(host -> draft.layout().hasRoom(host.id))
-        .min(Comparator.comparingInt(host -> host.bins(LOAD).size()))
+        .min(
+            Comparator.comparingDouble(
+                host -> (host.bins(LOAD).size() + 1) / Math.min(1, 2 * host.share(BYTES))))
         .map(draft::possibleGroup)
         .orElse(null);
   }

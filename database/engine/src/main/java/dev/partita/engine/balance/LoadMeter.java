@@ -3,6 +3,7 @@ package dev.partita.engine.balance;
 import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.NodeReport.Part;
+import dev.partita.engine.balance.NodeReport.Remnant;
 import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.PartitionMeter;
@@ -17,6 +18,7 @@ import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.metadata.LocalIndex;
 import dev.partita.engine.metadata.PartitionMap;
 import dev.partita.engine.metadata.PartitionPlacement;
+import dev.partita.engine.metadata.RetiredPartition;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.placement.GroupMembers;
@@ -55,7 +57,7 @@ public final class LoadMeter {
   private final Supplier<List<Long>> nodeBusyNanos;
   private Map<Integer, Watched> watched = new HashMap<>();
 
-  private record Live(int tableId, PartitionId id, boolean hasStream) {}
+  private record Live(int tableId, PartitionId id, boolean keepsChanges) {}
 
   /** The histories of a replica's partitions, since it began or ceased to lead. */
   private static final class Watched {
@@ -96,6 +98,7 @@ public final class LoadMeter {
     List<Replica> reported = new ArrayList<>();
     List<Long> shared = nodeBusyNanos.get();
     Map<ReplicationGroupId, List<Live>> byGroup = livePartitions();
+    Map<ReplicationGroupId, List<Remnant>> remnants = remnants();
     boolean isShortOfSpace = false;
     boolean hasHeadroom = true;
     for (int id : wanted) {
@@ -110,7 +113,7 @@ public final class LoadMeter {
         busyNanos.addFirst(group.counts().busyNanos());
         sample(watch, live, busyNanos, periodMillis);
         hasHeadroom &= watch.headroom.isLeft();
-        reported.add(replica(group, watch, live));
+        reported.add(replica(group, watch, live, remnants.getOrDefault(group.id(), List.of())));
         isShortOfSpace |= group.isShortOfSpace();
       }
     }
@@ -129,12 +132,37 @@ public final class LoadMeter {
     Map<ReplicationGroupId, List<Live>> byGroup = new HashMap<>();
     for (TableDescriptor table : catalog.allTables().values()) {
       for (PartitionMap map : table.maps()) {
-        boolean hasStream =
-            map.tableId() == table.tableId() && !table.derived().streams().isEmpty();
+        boolean keepsChanges = map.tableId() == table.tableId() && keepsChanges(table);
         for (PartitionPlacement placement : map.partitions()) {
           byGroup
               .computeIfAbsent(placement.group(), _ -> new ArrayList<>())
-              .add(new Live(map.tableId(), placement.partition(), hasStream));
+              .add(new Live(map.tableId(), placement.partition(), keepsChanges));
+        }
+      }
+    }
+    return byGroup;
+  }
+
+  /** Indexes alone keep only a short backlog. */
+  private static boolean keepsChanges(TableDescriptor table) {
+    return !table.derived().streams().isEmpty() || !table.derived().subscriptions().isEmpty();
+  }
+
+  /** Of the groups that this node leads. Older leaders would refuse so long a report. */
+  private Map<ReplicationGroupId, List<Remnant>> remnants() {
+    Map<ReplicationGroupId, List<Remnant>> byGroup = new HashMap<>();
+    if (catalog.format() < GroupAim.FORMAT) {
+      return byGroup;
+    }
+    for (TableDescriptor table : catalog.allTables().values()) {
+      List<RetiredPartition> all = keepsChanges(table) ? table.partitionMap().retired() : List.of();
+      for (RetiredPartition retired : all) {
+        PartitionId id = retired.placement().partition();
+        ReplicationGroup group = groups.here(retired.placement().group());
+        if (group != null && group.isLeading()) {
+          byGroup
+              .computeIfAbsent(group.id(), _ -> new ArrayList<>())
+              .add(new Remnant(id.value(), changeBytes(group, id)));
         }
       }
     }
@@ -182,7 +210,8 @@ public final class LoadMeter {
     return meter == null ? 0 : meter.used(Access.WRITE) + meter.used(Access.READ) / READS_PER_WRITE;
   }
 
-  private Replica replica(ReplicationGroup group, Watched watch, List<Live> live) {
+  private Replica replica(
+      ReplicationGroup group, Watched watch, List<Live> live, List<Remnant> remnants) {
     List<Part> parts = new ArrayList<>();
     double load = 0;
     double youngLoad = 0;
@@ -190,7 +219,11 @@ public final class LoadMeter {
     for (Live partition : live) {
       LoadHistory history = watch.histories.getOrDefault(partition.id(), new LoadHistory(0, 0));
       PartitionCounters counters = watch.leads ? group.counters(partition.id()) : null;
-      long size = counters == null ? 0 : bytes(counters) + streamBytes(group, partition);
+      long size =
+          counters == null
+              ? 0
+              : bytes(counters)
+                  + (partition.keepsChanges() ? changeBytes(group, partition.id()) : 0);
       boolean divides = counters != null && counters.itemCount() > 1;
       parts.add(
           new Part(
@@ -208,7 +241,12 @@ public final class LoadMeter {
         replicas == null ? 0 : replicas.storedBytes(group.id().value()),
         load,
         watch.looks > LoadHistory.SAMPLES_MIN && youngLoad <= NEGLIGIBLE * load,
-        listed(parts, watch.leads));
+        listed(parts, watch.leads),
+        remnants.stream()
+            .filter(remnant -> remnant.bytes() > 0)
+            .sorted(Comparator.comparingLong(Remnant::bytes).reversed())
+            .limit(2 * NodeReport.LISTED)
+            .toList());
   }
 
   private static long bytes(PartitionCounters counters) {
@@ -216,13 +254,9 @@ public final class LoadMeter {
         + counters.localIndexes().stream().mapToLong(index -> index.rowBytes()).sum();
   }
 
-  /**
-   * The records of a moved or split partition stay behind until they expire. They count for no
-   * partition, or the balancer would go on moving others out of their group.
-   */
-  private static long streamBytes(ReplicationGroup group, Live partition) {
-    ChangeLogState log = partition.hasStream() ? group.changeLog(partition.id()) : null;
-    return log == null ? 0 : group.changeBytesAfter(partition.id(), log.trimmedThrough());
+  private static long changeBytes(ReplicationGroup group, PartitionId partition) {
+    ChangeLogState log = group.changeLog(partition);
+    return log == null ? 0 : group.changeBytesAfter(partition, log.trimmedThrough());
   }
 
   private List<NodeId> voters(ReplicationGroup group) {

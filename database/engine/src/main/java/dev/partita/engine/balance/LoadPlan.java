@@ -85,7 +85,8 @@ final class LoadPlan {
    */
   int groupsLacking(int byProcessors) {
     double bytes = size.itemBytes() + itemBytes.values().stream().mapToDouble(one -> one).sum();
-    int bySize = (int) Math.ceil(bytes / (Transfer.ROOM * Draft.GROUP_BYTES_MAX));
+    int forAim = (int) Math.ceil(bytes / (Transfer.ROOM * GroupAim.bytes(membership)));
+    int bySize = Math.min(forAim, GroupAim.groupsMax(membership));
     int nodes = active().size();
     int byMachines = Math.max(byProcessors, nodes > VOTERS ? nodes : 1);
     return Math.max(0, Math.max(bySize, byMachines) - ready.size());
@@ -199,7 +200,7 @@ final class LoadPlan {
         }
         int had = shares.getOrDefault(group, 0);
         double bytes = itemBytes.getOrDefault(group, 0L) + (had + 1.0) * share;
-        Rank rank = new Rank(group, crowding, Math.max(0, bytes - Draft.GROUP_BYTES_MAX), had);
+        Rank rank = new Rank(group, crowding, Math.max(0, bytes - GroupAim.bytes(membership)), had);
         if ((best == null || Rank.ORDER.compare(rank, best) < 0) && fits(certain, group, least)) {
           best = rank;
         }

@@ -25,7 +25,9 @@ record NodeReport(
   static final int LISTED = 32;
 
   private static final int PART_BYTES_MAX = 56;
-  private static final int REPLICA_BYTES_MAX = 2 * LISTED * PART_BYTES_MAX + 1_024;
+  private static final int REMNANT_BYTES_MAX = 24;
+  private static final int REPLICA_BYTES_MAX =
+      2 * LISTED * (PART_BYTES_MAX + REMNANT_BYTES_MAX) + 1_024;
 
   /** Loads are sent in thousandths. */
   private static final double LOAD_SCALE = 1_000;
@@ -49,6 +51,7 @@ record NodeReport(
   private static final int PART = 7;
   private static final int LEADS = 8;
   private static final int STORED = 9;
+  private static final int REMNANT = 10;
   private static final int MAP = 4;
   private static final int DIVIDES_LOAD = 5;
   private static final int DIVIDES_BYTES = 6;
@@ -60,6 +63,7 @@ record NodeReport(
    * @param storedBytes on disk, known to every replica; 0 if it is not reported
    * @param load served by this replica; followers serve eventually consistent reads
    * @param isMeasured whether the load rests on enough samples
+   * @param remnants the largest, up to twice {@link #LISTED}; only from {@link GroupAim#FORMAT} on
    */
   record Replica(
       int group,
@@ -70,7 +74,11 @@ record NodeReport(
       long storedBytes,
       double load,
       boolean isMeasured,
-      List<Part> parts) {}
+      List<Part> parts,
+      List<Remnant> remnants) {}
+
+  /** The change records that a moved or split partition has left; see {@link Remnants}. */
+  record Remnant(long id, long bytes) {}
 
   /** A partition in a replica; see {@link PartitionLoad}. */
   record Part(
@@ -115,6 +123,10 @@ record NodeReport(
               .integer(DIVIDES_LOAD, bit(part.dividesLoad))
               .integer(DIVIDES_BYTES, bit(part.dividesBytes)));
     }
+    for (Remnant remnant : replica.remnants) {
+      fields.nested(
+          REMNANT, new FieldWriter().integer(ID, remnant.id).integer(BYTES, remnant.bytes));
+    }
     return fields;
   }
 
@@ -141,7 +153,12 @@ record NodeReport(
         fields.integer(STORED, 0),
         fields.integer(LOAD, 0) / LOAD_SCALE,
         flag(fields, MEASURED),
-        fields.nested(PART).stream().map(NodeReport::part).toList());
+        fields.nested(PART).stream().map(NodeReport::part).toList(),
+        fields.nested(REMNANT).stream().map(NodeReport::remnant).toList());
+  }
+
+  private static Remnant remnant(FieldReader fields) {
+    return new Remnant(fields.integer(ID, 0), fields.integer(BYTES, 0));
   }
 
   private static Part part(FieldReader fields) {

@@ -192,12 +192,13 @@ final class NodeSpread {
   }
 
   /**
-   * Load needs a group for each writer, and size one for each node. More would only make the
-   * placement plan move replicas. A node does not get one while its other groups are changing.
+   * Load needs a group for each writer, or one with room, and size one for each node. More would
+   * only make the placement plan move replicas. A node does not get one while its other groups are
+   * changing.
    */
   private boolean mayGetGroup(Host receiver) {
     return (dimension == LOAD
-            ? draft.mayAddGroupForLoad() && receiver.hasIdleWriter()
+            ? draft.isCramped() || (draft.mayAddGroupForLoad() && receiver.hasIdleWriter())
             : draft.keptGroups() < draft.activeNodes)
         && receiver.bins(dimension).stream()
             .allMatch(bin -> bin.isExcluded || bin.isDraining() || (bin.isFree() && bin.accepts()));

@@ -22,6 +22,7 @@ final class Persistence {
   private final Set<Imbalance> due = new HashSet<>();
   private long seenMillis;
   private @Nullable NodeId withoutSpace;
+  private @Nullable String oversize;
 
   Persistence(BalanceSettings settings) {
     this.settings = settings;
@@ -43,6 +44,7 @@ final class Persistence {
       }
     }
     withoutSpace = planner.withoutSpace();
+    oversize = steps.isEmpty() ? planner.oversize() : null;
     return steps;
   }
 
@@ -76,6 +78,11 @@ final class Persistence {
   /** A node whose disk has ruled out a step of the last round; null if none has. */
   @Nullable NodeId withoutSpace() {
     return withoutSpace;
+  }
+
+  /** As {@link Planner#oversize}, if the last round had no steps. */
+  @Nullable String oversize() {
+    return oversize;
   }
 
   /** Whether a severe imbalance is not due yet. */

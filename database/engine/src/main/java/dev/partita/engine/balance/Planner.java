@@ -41,6 +41,11 @@ final class Planner {
     return draft.withoutSpace();
   }
 
+  /** Which groups are too large, and why; null if none is. Valid if the round has no steps. */
+  @Nullable String oversize() {
+    return groups.oversize();
+  }
+
   /**
    * The steps of the round, the most urgent first. No group takes part in two of them. May be
    * called again only if it found none.

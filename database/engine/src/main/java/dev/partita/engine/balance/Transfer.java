@@ -28,7 +28,7 @@ record Transfer(
   private static final double SPLIT_SHARE_MIN = 0.2;
 
   /** A group is filled to this share of its maximum, so that it does not overflow at once. */
-  private static final double FILL_MAX = 0.9;
+  static final double FILL_MAX = 0.9;
 
   /** A group below this share of its maximum has room. Groups are added when room runs out. */
   static final double ROOM = 0.8;
@@ -41,19 +41,44 @@ record Transfer(
 
   /** Whether a partition is worth a move for its amount in a dimension. */
   static boolean isSignificant(Dimension dimension, double amount, BalanceSettings settings) {
-    return amount >= SIGNIFICANT * dimension.minimum(settings);
+    return amount >= significant(dimension, settings);
+  }
+
+  static double significant(Dimension dimension, BalanceSettings settings) {
+    return SIGNIFICANT * dimension.minimum(settings);
+  }
+
+  private static double splitMin(Draft draft, Dimension dimension) {
+    return SPLIT_SHARE_MIN
+        * Math.min(draft.total(dimension) / draft.writers, draft.groupMax(dimension));
+  }
+
+  /** The fewest bytes of a partition that splits could set apart. */
+  static double pieceBytes(Draft draft, PartitionLoad partition) {
+    double splitMin = splitMin(draft, BYTES);
+    double bytes = BYTES.of(partition);
+    while (partition.dividesBytes()
+        && bytes >= splitMin
+        && isSignificant(BYTES, bytes / 2, draft.settings)) {
+      bytes /= 2;
+    }
+    return bytes;
   }
 
   /** The best transfer between two groups; null if none has a positive rating. */
   static @Nullable Transfer best(
       Draft draft, Dimension dimension, Bin source, Bin target, Rating rating) {
-    double splitMin =
-        SPLIT_SHARE_MIN
-            * Math.min(draft.total(dimension) / draft.writers, draft.groupMax(dimension));
+    return best(draft, dimension, source, target, significant(dimension, draft.settings), rating);
+  }
+
+  /** The same among those of at least {@code least}, which is positive. */
+  static @Nullable Transfer best(
+      Draft draft, Dimension dimension, Bin source, Bin target, double least, Rating rating) {
+    double splitMin = splitMin(draft, dimension);
     Transfer best = null;
     for (PartitionLoad partition : source.partitions) {
       double amount = dimension.of(partition);
-      for (double share = 1; isSignificant(dimension, share * amount, draft.settings); share /= 2) {
+      for (double share = 1; share * amount >= least; share /= 2) {
         // Each split is one more step.
         double score = share * rating.of(share * partition.load(), share * partition.bytes());
         if (score > (best == null ? 0 : best.score)) {

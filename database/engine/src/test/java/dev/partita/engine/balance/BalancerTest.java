@@ -106,6 +106,21 @@ class BalancerTest {
   }
 
   @Test
+  void namesAGroupThatStaysTooLarge() {
+    ReportingCluster cluster = new ReportingCluster(3, 1, 1, GroupAim.FORMAT);
+    cluster.bytes = _ -> 100L << 30;
+    cluster.pass(DUE);
+    assertEquals(
+        new BalanceStatus(
+            State.WAITING,
+            "group 1 holds 100.0 GiB, too much for one group: partition %d of table table"
+                    .formatted(first(cluster))
+                + " cannot be split"),
+        cluster.balancer.status());
+    assertEquals(List.of(), cluster.requests);
+  }
+
+  @Test
   void ignoresImbalancesThatPass() {
     ReportingCluster cluster = lopsided(6);
     var skewed = cluster.load;

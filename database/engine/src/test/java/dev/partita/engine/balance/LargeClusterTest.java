@@ -9,14 +9,14 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * A quarter more nodes join a large cluster with 10 TB of items per node, in groups of uneven size
- * and load. {@code -Dpartita.balance.nodes=1000} gives the figures of the sizing page.
+ * A quarter more nodes join a large cluster with 1.6 TB of items per node, in groups of uneven size
+ * and load. {@code -Dpartita.balance.nodes} changes its size.
  */
 class LargeClusterTest {
   private static final int NODES = Integer.getInteger("partita.balance.nodes", 100);
   private static final long GB = 1_000_000_000L;
-  private static final long BYTES_PER_NODE = 10_000 * GB;
-  private static final long GROUP_BYTES = 330 * GB;
+  private static final long BYTES_PER_NODE = 1_600 * GB;
+  private static final long GROUP_BYTES = 53 * GB;
   private static final int REPLICAS_MAX = 128;
 
   @Test
@@ -28,12 +28,12 @@ class LargeClusterTest {
     cluster.join(NODES * 4 / 5, 3, REPLICAS_MAX);
     long total = 0;
     for (int group = 1; group <= groups; group++) {
-      // From 220 to 440 GB. The loads of groups, and of their partitions, are log-normal.
-      int partitions = random.nextInt(29, 60);
+      // From about 38 to 68 GB. The loads of groups, and of their partitions, are log-normal.
+      int partitions = random.nextInt(5, 10);
       double heat = Math.exp(1.5 * random.nextGaussian());
       for (int partition = 0; partition < partitions; partition++) {
         long bytes = random.nextLong(5 * GB, 10 * GB);
-        cluster.put(group, bytes, 3 * heat * Math.exp(random.nextGaussian()), 0);
+        cluster.put(group, bytes, 19 * heat * Math.exp(random.nextGaussian()), 0);
         total += bytes;
       }
     }
@@ -64,7 +64,7 @@ class LargeClusterTest {
     assertTrue(cluster.peak(LOAD) <= 1.2 && cluster.peak(BYTES) <= 1.2, peaks(cluster));
     assertTrue(cluster.shares(LOAD)[0] * NODES >= 0.8, "the idlest node");
     assertTrue(cluster.shares(BYTES)[0] * NODES / 3 >= 0.8, "the emptiest node");
-    assertTrue(cluster.largestGroupBytes() <= Draft.GROUP_BYTES_MAX);
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES);
   }
 
   private static double seconds(Runnable work) {

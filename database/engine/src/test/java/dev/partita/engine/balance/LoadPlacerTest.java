@@ -132,11 +132,19 @@ class LoadPlacerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, 2", "5, 2", "6, 2", "6, 900", "7, 50", "12, 50", "100, 5000"})
-  void aLargeTableIsSpreadOverAllNodes(int nodes, long gibibytes) throws IOException {
+  @CsvSource({
+    "4, 2, 4",
+    "5, 2, 5",
+    "6, 2, 6",
+    "6, 900, 19",
+    "7, 50, 7",
+    "12, 50, 12",
+    "100, 4000, 100"
+  })
+  void aLargeTableIsSpreadOverAllNodes(int nodes, long gibibytes, int groups) throws IOException {
     start(nodes, 4_000 * GIB);
     Map<NodeId, Double> shares = shares(load(gibibytes * GIB, gibibytes * GIB));
-    assertEquals(nodes, groups());
+    assertEquals(groups, groups());
     assertEquals(nodes, shares.size());
     assertTrue(Collections.max(shares.values()) <= 1.34 * 3 / nodes, shares::toString);
   }
@@ -161,12 +169,11 @@ class LoadPlacerTest {
     start(3, 1_000_000 * GIB);
     Map<ReplicationGroupId, Long> bytes = new HashMap<>();
     for (int table = 0; table < 8; table++) {
-      List<ReplicationGroupId> turns = load(Draft.GROUP_BYTES_MAX / 2, GIB);
-      turns.forEach(
-          group -> bytes.merge(group, Draft.GROUP_BYTES_MAX / 2 / turns.size(), Long::sum));
+      List<ReplicationGroupId> turns = load(GroupAim.BYTES / 2, GIB);
+      turns.forEach(group -> bytes.merge(group, GroupAim.BYTES / 2 / turns.size(), Long::sum));
     }
     assertEquals(5, groups());
-    assertTrue(Collections.max(bytes.values()) <= Draft.GROUP_BYTES_MAX, bytes::toString);
+    assertTrue(Collections.max(bytes.values()) <= GroupAim.BYTES, bytes::toString);
   }
 
   @Test
@@ -188,17 +195,17 @@ class LoadPlacerTest {
 
   @Test
   void itemsThatMayCompressAreNotRefused() throws IOException {
-    start(3, 100 * GIB);
-    assertEquals(List.of(new ReplicationGroupId(1)), load(200 * GIB, 50 * GIB));
+    start(3, 20 * GIB);
+    assertEquals(List.of(new ReplicationGroupId(1)), load(40 * GIB, 10 * GIB));
   }
 
   @Test
   void aRunningLoadCountsUntilItEnds() throws IOException {
-    start(3, 100 * GIB);
-    load(60 * GIB, 60 * GIB);
-    assertTrue(refusal(60 * GIB, 60 * GIB).endsWith("room for 35.0 GiB each"));
+    start(3, 20 * GIB);
+    load(12 * GIB, 12 * GIB);
+    assertTrue(refusal(12 * GIB, 12 * GIB).endsWith("room for 7.0 GiB each"));
     cluster.node.drop(Objects.requireNonNull(cluster.catalog().find("t0")));
-    assertEquals(1, load(60 * GIB, 60 * GIB).size());
+    assertEquals(1, load(12 * GIB, 12 * GIB).size());
   }
 
   @Test
@@ -214,11 +221,22 @@ class LoadPlacerTest {
     assertTrue(60 * share <= 8, "its share is " + share);
   }
 
+  /** With as many replicas on each node, the small disks would have no room for it. */
+  @Test
+  void aLoadIntoAnEmptyClusterFollowsItsDisks() throws IOException {
+    start(6, 0);
+    cluster.diskBytes = node -> (node.text().compareTo("n3") < 0 ? 2_000 : 4_000) * GIB;
+    cluster.freeBytes = node -> OptionalLong.of(cluster.diskBytes.applyAsLong(node));
+    shares(load(4_200 * GIB, 4_200 * GIB))
+        .forEach((node, share) ->
+            assertEquals(0.7, share * 4_200 * GIB / cluster.diskBytes.applyAsLong(node), 0.1));
+  }
+
   @Test
   void aSilentNodeRefusesNothing() throws IOException {
     start(3, 100 * GIB);
     cluster.silent.add(new NodeId("n2"));
-    assertEquals(1, load(60 * GIB, 60 * GIB).size());
+    assertEquals(2, load(60 * GIB, 60 * GIB).size());
   }
 
   @ParameterizedTest

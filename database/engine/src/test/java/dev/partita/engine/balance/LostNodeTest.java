@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Of 100 nodes in three zones, every other has 2 TB and the rest 4 TB. The fullest is lost. */
 class LostNodeTest {
@@ -102,9 +102,11 @@ class LostNodeTest {
   }
 
   /** Without sizes, the same loss overfills the disks. */
-  @Test
-  void aLostZoneIsReplacedOnlyAsFarAsItFits() {
+  @ParameterizedTest
+  @ValueSource(ints = {11, 12})
+  void aLostZoneIsReplacedOnlyAsFarAsItFits(int format) {
     fill(64, 1_550);
+    cluster.membership = cluster.membership.writing(format);
     cluster.diskBytes = _ -> 2_000 * GB;
     List<NodeId> zone =
         cluster.membership.members().stream()
@@ -125,9 +127,12 @@ class LostNodeTest {
     assertTrue(fullest() > 1.1, () -> "" + fullest());
   }
 
-  @Test
-  void neitherPlacementNorTheBalancerOverfillsASmallNewNode() {
+  /** From format 12 on, it gets only its share. */
+  @ParameterizedTest
+  @CsvSource({"11, 0.6, 0.8", "12, 0.3, 0.5"})
+  void neitherPlacementNorTheBalancerOverfillsASmallNewNode(int format, double least, double most) {
     cluster = new ModelCluster(BalanceSettings.DEFAULT, 12);
+    cluster.membership = cluster.membership.writing(format);
     cluster.join(3, 3, 500);
     for (int partition = 0; partition < 120; partition++) {
       cluster.put(1 + partition % 12, 10 * GB, 0, 0);
@@ -135,6 +140,6 @@ class LostNodeTest {
     cluster.diskBytes = node -> node.text().equals("n0003") ? 330 * GB : 4_000 * GB;
     cluster.join(1, 3, 500);
     cluster.settle(200, "a small node");
-    assertTrue(fullest() > 0.6 && fullest() <= 0.8, () -> "" + fullest());
+    assertTrue(fullest() > least && fullest() <= most, () -> "" + fullest());
   }
 }

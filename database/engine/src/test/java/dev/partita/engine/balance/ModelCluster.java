@@ -12,6 +12,7 @@ import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.PlacementPlan;
+import dev.partita.engine.metering.GrowthWatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,7 +36,7 @@ final class ModelCluster {
   private static final long ROUND_MILLIS = 20_000;
 
   final Map<Step.Kind, Integer> counts = new EnumMap<>(Step.Kind.class);
-  Membership membership = Membership.NONE.writing(GroupStatus.FORMAT);
+  Membership membership = Membership.NONE.writing(GroupAim.FORMAT);
   int processors = 8;
   boolean hasHeadroom;
   boolean isLoading;
@@ -44,6 +45,11 @@ final class ModelCluster {
   int rounds;
   long partitionBytesMoved;
   long replicaBytesMoved;
+
+  /** The time that the planner has taken, in all and in its slowest round. */
+  long planningNanos;
+
+  long planningNanosMax;
 
   /** Nodes that do not report. */
   final Set<NodeId> down = new HashSet<>();
@@ -159,6 +165,31 @@ final class ModelCluster {
     edit(group).add(new PartitionLoad("t", null, 1, id, bytes, load, divides, bytes > 1_000));
   }
 
+  /** Adds an idle partition that no key divides. */
+  void putIndivisible(int group, long bytes) {
+    edit(group).add(new PartitionLoad("t", null, 1, nextPartition++, bytes, 0, false, false));
+  }
+
+  /** Lets all partitions grow, and halves those beyond 10 GiB, as their leaders do. */
+  void grow(double factor) {
+    for (int group : groups.keySet()) {
+      List<PartitionLoad> before = List.copyOf(edit(group));
+      edit(group).clear();
+      for (PartitionLoad one : before) {
+        long bytes = (long) (factor * one.bytes());
+        int pieces = bytes > GrowthWatch.PARTITION_BYTES_MAX ? 2 : 1;
+        for (int piece = 0; piece < pieces; piece++) {
+          put(group, bytes / pieces, one.load() / pieces, 0);
+        }
+      }
+    }
+  }
+
+  /** What the status would say about groups that stay too large. */
+  @Nullable String oversize() {
+    return persistence.oversize();
+  }
+
   /** Deletes all tables. */
   void clear() {
     groups.keySet().forEach(group -> edit(group).clear());
@@ -271,7 +302,11 @@ final class ModelCluster {
       place();
       return false;
     }
+    long began = System.nanoTime();
     List<Step> steps = persistence.next(load, ++rounds * ROUND_MILLIS);
+    long nanos = System.nanoTime() - began;
+    planningNanos += nanos;
+    planningNanosMax = Math.max(planningNanosMax, nanos);
     if (!steps.isEmpty()) {
       carryOut(steps);
     }

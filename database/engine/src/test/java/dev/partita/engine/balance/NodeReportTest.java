@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.NodeReport.Part;
+import dev.partita.engine.balance.NodeReport.Remnant;
 import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.storage.format.FieldWriter;
 import java.util.Arrays;
@@ -47,7 +48,8 @@ class NodeReportTest {
         number(),
         load(),
         random.nextBoolean(),
-        Stream.generate(this::part).limit(random.nextInt(20)).toList());
+        Stream.generate(this::part).limit(random.nextInt(20)).toList(),
+        Stream.generate(() -> new Remnant(number(), number())).limit(random.nextInt(3)).toList());
   }
 
   @Test
@@ -86,7 +88,16 @@ class NodeReportTest {
     List<Part> parts = Collections.nCopies(2 * NodeReport.LISTED, part);
     Replica replica =
         new Replica(
-            Integer.MAX_VALUE, true, voters, true, most, most, Double.MAX_VALUE, true, parts);
+            Integer.MAX_VALUE,
+            true,
+            voters,
+            true,
+            most,
+            most,
+            Double.MAX_VALUE,
+            true,
+            parts,
+            Collections.nCopies(2 * NodeReport.LISTED, new Remnant(most, most)));
     NodeReport report =
         new NodeReport(
             Integer.MAX_VALUE,

@@ -203,11 +203,11 @@ class PlannerTest {
   void groupsAreAddedForDataAndRetiredWithoutIt() {
     ModelCluster cluster = founded(3, 0, 0);
     for (int partition = 0; partition < 400; partition++) {
-      cluster.put(partition % 3 + 1, 8 * GB, 0, 0);
+      cluster.put(partition % 3 + 1, GroupAim.BYTES / 50, 0, 0);
     }
     cluster.settle(150, "growth");
-    assertTrue(cluster.largestGroupBytes() <= Draft.GROUP_BYTES_MAX);
-    assertTrue(cluster.groups().size() <= 11, cluster.groups() + " for 3.2 TB");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES);
+    assertTrue(cluster.groups().size() <= 11, cluster.groups() + " for 512 GB");
     assertEquals(0, cluster.count(Kind.RETIRE_GROUP));
     cluster.clear();
     cluster.groups().forEach(group -> cluster.put(group, 1_000, 0, 0));
@@ -239,6 +239,7 @@ class PlannerTest {
       int limit = random.nextBoolean() ? NO_LIMIT : random.nextInt(8, 12);
       boolean hasHotKeys = random.nextInt(3) == 0;
       ModelCluster cluster = new ModelCluster(BalanceSettings.DEFAULT, initial);
+      cluster.membership = cluster.membership.writing(seed % 4 == 3 ? 6 : GroupAim.FORMAT);
       cluster.processors = 8 << random.nextInt(2);
       cluster.join(random.nextInt(3, 6), zones, limit);
       double total = 0;

@@ -165,7 +165,8 @@ final class ReportingCluster implements LoadSource, ClusterChanges {
             .sum(),
         parts.stream().mapToDouble(Part::load).sum(),
         true,
-        parts);
+        parts,
+        List.of());
   }
 
   @Override
