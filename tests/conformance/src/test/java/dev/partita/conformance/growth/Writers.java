@@ -40,7 +40,12 @@ public final class Writers implements AutoCloseable {
 
   /** The same with items of about {@code bytes}. */
   Writers(Operator operator, String table, int count, int keys, int perSecond, int bytes) {
-    this.padding = "x".repeat(bytes);
+    this(operator, table, count, keys, perSecond, "x".repeat(bytes));
+  }
+
+  /** The same with this text in each item. */
+  Writers(Operator operator, String table, int count, int keys, int perSecond, String padding) {
+    this.padding = padding;
     this.operator = operator;
     this.table = table;
     this.intervalNanos = 1_000_000_000L * count / perSecond;
