@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.BalanceStatus.State;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
@@ -183,6 +184,11 @@ final class BalanceLoop {
       status = new BalanceStatus(State.WAITING, problem);
       return;
     }
+    Membership sized = DiskShares.recorded(taken.membership, taken.disks(), /* comingBytes= */ 0);
+    if (!sized.equals(taken.membership) && !BalancePause.isSet(catalog)) {
+      runner.store(taken.membership, sized, _ -> {});
+      return;
+    }
     ClusterView view = new ClusterView(taken, catalog, changes.moves(), backoffs);
     // After the moves were listed, so that one that has just failed is not started again.
     isHurried |= runner.noteEndings();
@@ -194,7 +200,18 @@ final class BalanceLoop {
     Set<Integer> next = new HashSet<>(view.busyGroups());
     next.addAll(runner.start(steps, taken));
     changed = next;
-    status = withOmission(judge(load, steps), taken);
+    status = withOmission(withSizes(judge(load, steps), view), taken);
+  }
+
+  /** Names the groups that stay too large, although nothing is being done about them. */
+  private BalanceStatus withSizes(BalanceStatus status, ClusterView view) {
+    String oversize = persistence.oversize();
+    boolean isBalanced = status.state() == State.BALANCED;
+    if (oversize != null && (isBalanced || status.state() == State.WAITING)) {
+      return new BalanceStatus(
+          State.WAITING, isBalanced ? oversize : status.detail() + "; " + oversize);
+    }
+    return isBalanced ? new BalanceStatus(State.BALANCED, view.remnantsNote()) : status;
   }
 
   /** A cluster is not reported as balanced while a part of it is left out. */

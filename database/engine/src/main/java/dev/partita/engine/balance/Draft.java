@@ -5,6 +5,7 @@ import static dev.partita.engine.balance.Dimension.LOAD;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
@@ -21,14 +22,12 @@ import org.jspecify.annotations.Nullable;
  * The cluster as it would be after the steps proposed so far, and what a further change would gain.
  *
  * <p>The cost of a dimension is the sum of the squared relative deviations of all nodes from the
- * mean. A gain is a decrease of that cost. The excess counts only deviations beyond {@link #MILD}.
+ * mean, each weighted by its share. A gain is a decrease of that cost. The excess counts only
+ * deviations beyond {@link #MILD}.
  */
 final class Draft {
   /** The balancer stops this near to the mean. */
   static final double MILD = 0.1;
-
-  /** A replica of this size is copied in about an hour. */
-  static final long GROUP_BYTES_MAX = 400_000_000_000L;
 
   /** Dividing a larger group would take hours when its leader becomes saturated. */
   private static final long SOLE_GROUP_BYTES_MAX = 25_000_000_000L;
@@ -36,8 +35,11 @@ final class Draft {
   /** In multiples of the minimum load. One writer is busy at about this load. */
   private static final double GROUP_LOAD_MAX = 50;
 
-  /** While all writers are busy, a group may exceed its even share of the load by this factor. */
+  /** While there can be no more groups, each may exceed its even share by this factor. */
   private static final double GROUP_SHARE_MAX = 1.25;
+
+  /** Groups that are this full on average leave little room for moves; far above a surplus. */
+  private static final double CRAMPED_FILL = 0.65;
 
   /**
    * The giver must stay this much of the mean above where the taker was, or noise moves it back.
@@ -59,6 +61,11 @@ final class Draft {
   /** The hosts, and the active nodes that do not report. */
   final int activeNodes;
 
+  /** See {@link GroupAim}. */
+  final long aimBytes;
+
+  final int groupsMax;
+
   private final Membership membership;
   private final DiskUse disks;
   private final Map<NodeId, Host> hostsById = new HashMap<>();
@@ -78,19 +85,23 @@ final class Draft {
   Draft(ClusterLoad cluster, BalanceSettings settings) {
     this.settings = settings;
     this.membership = cluster.membership();
+    this.aimBytes = GroupAim.bytes(membership);
+    this.groupsMax = GroupAim.groupsMax(membership);
     this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
     this.outlook = cluster.outlook();
+    List<ClusterNode> members =
+        membership.members().stream()
+            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
+            .toList();
+    DiskShares shares = new DiskShares(members);
     for (ClusterLoad.Node node : cluster.nodes()) {
-      Host host = new Host(node, Objects.requireNonNull(membership.find(node.id())).zone());
+      String zone = Objects.requireNonNull(membership.find(node.id())).zone();
+      Host host = new Host(node, zone, shares.of(node.id()));
       hosts.add(host);
       hostsById.put(host.id, host);
     }
-    this.active =
-        membership.members().stream()
-            .filter(node -> node.state() == ClusterNode.State.ACTIVE)
-            .map(ClusterNode::id)
-            .toList();
+    this.active = members.stream().map(ClusterNode::id).toList();
     this.activeNodes = active.size();
     this.writers = hosts.stream().mapToInt(host -> host.writers).sum() + activeNodes - hosts.size();
     for (GroupLoad group : cluster.groups()) {
@@ -108,7 +119,8 @@ final class Draft {
     for (Dimension dimension : Dimension.values()) {
       double most = hosts.stream().mapToDouble(host -> host.amount(dimension)).max().orElse(0);
       double sum = hosts.stream().mapToDouble(host -> host.amount(dimension)).sum();
-      means[index(dimension)] = most < dimension.minimum(settings) ? 0 : sum / hosts.size();
+      double parts = hosts.stream().mapToDouble(host -> host.share(dimension)).sum();
+      means[index(dimension)] = most < dimension.minimum(settings) ? 0 : sum / parts;
     }
   }
 
@@ -221,6 +233,13 @@ final class Draft {
             || hosts.stream().anyMatch(host -> !host.hasHeadroom && host.keptGroups() > 0));
   }
 
+  /** Whether load may need another group because the others are too full to take partitions. */
+  boolean isCramped() {
+    return keptGroups >= writers
+        && keptGroups < groupsMax
+        && total(BYTES) > CRAMPED_FILL * keptGroups * groupMax(BYTES);
+  }
+
   /**
    * How many groups the cluster should have before any load shows: those for its processors, and
    * for the requested throughput up to one for each writer. Small machines count for neither.
@@ -240,16 +259,17 @@ final class Draft {
     return totals[index(dimension)];
   }
 
-  /** A node's amount as a multiple of the mean; 1 if the dimension is not balanced. */
+  /** A node's amount as a multiple of its share; 1 if the dimension is not balanced. */
   double level(Dimension dimension, Host host) {
     double mean = means[index(dimension)];
-    return mean == 0 ? 1 : host.amount(dimension) / mean;
+    return mean == 0 ? 1 : host.scaled(dimension) / mean;
   }
 
-  /** What one group should not exceed. */
+  /** What one group should not exceed. If the aim would take too many groups, they stay even. */
   double groupMax(Dimension dimension) {
     return dimension == BYTES
-        ? GROUP_BYTES_MAX
+        ? Math.max(
+            (double) aimBytes, GROUP_SHARE_MAX * total(BYTES) / Math.max(groupsMax, keptGroups))
         : Math.max(GROUP_LOAD_MAX * settings.loadMin(), GROUP_SHARE_MAX * total(LOAD) / writers);
   }
 
@@ -260,7 +280,7 @@ final class Draft {
       return 0;
     }
     double change = amount / mean;
-    return -change * (2 * (host.amount(dimension) / mean - 1) + change);
+    return -change * (2 * (host.scaled(dimension) / mean - 1) + change / host.share(dimension));
   }
 
   /** By how much the excess of the loads grows if a node leads {@code load} more. */

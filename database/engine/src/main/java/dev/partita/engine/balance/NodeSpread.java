@@ -76,7 +76,7 @@ final class NodeSpread {
       return;
     }
     List<Host> steady = draft.hosts.stream().filter(this::isSteady).toList();
-    Comparator<Host> ascending = Comparator.comparingDouble(host -> host.amount(dimension));
+    Comparator<Host> ascending = Comparator.comparingDouble(host -> host.scaled(dimension));
     steady.forEach(host ->
         host.bins(dimension).sort(Comparator.comparingDouble(bin -> bin.amount(dimension))));
     List<Host> donors = new ArrayList<>(steady);
@@ -192,12 +192,13 @@ final class NodeSpread {
   }
 
   /**
-   * Load needs a group for each writer, and size one for each node. More would only make the
-   * placement plan move replicas. A node does not get one while its other groups are changing.
+   * Load needs a group for each writer, or one with room, and size one for each node. More would
+   * only make the placement plan move replicas. A node does not get one while its other groups are
+   * changing.
    */
   private boolean mayGetGroup(Host receiver) {
     return (dimension == LOAD
-            ? draft.mayAddGroupForLoad() && receiver.hasIdleWriter()
+            ? draft.isCramped() || (draft.mayAddGroupForLoad() && receiver.hasIdleWriter())
             : draft.keptGroups() < draft.activeNodes)
         && receiver.bins(dimension).stream()
             .allMatch(bin -> bin.isExcluded || bin.isDraining() || (bin.isFree() && bin.accepts()));
@@ -258,10 +259,11 @@ final class NodeSpread {
   }
 
   private String describe(Host host) {
-    return "%s %s (%d%% of the mean)"
+    return "%s %s (%d%% of %s)"
         .formatted(
             host.id,
             dimension.describe(Math.max(0, host.amount(dimension))),
-            Math.round(100 * draft.level(dimension, host)));
+            Math.round(100 * draft.level(dimension, host)),
+            host.share(dimension) == 1 ? "the mean" : "its share");
   }
 }

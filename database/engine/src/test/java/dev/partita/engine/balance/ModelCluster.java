@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
 import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.PlacementPlan;
+import dev.partita.engine.metering.GrowthWatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +36,7 @@ final class ModelCluster {
   private static final long ROUND_MILLIS = 20_000;
 
   final Map<Step.Kind, Integer> counts = new EnumMap<>(Step.Kind.class);
-  Membership membership = Membership.NONE.writing(GroupStatus.FORMAT);
+  Membership membership = Membership.NONE.writing(GroupAim.FORMAT);
   int processors = 8;
   boolean hasHeadroom;
   boolean isLoading;
@@ -43,6 +45,11 @@ final class ModelCluster {
   int rounds;
   long partitionBytesMoved;
   long replicaBytesMoved;
+
+  /** The time that the planner has taken, in all and in its slowest round. */
+  long planningNanos;
+
+  long planningNanosMax;
 
   /** Nodes that do not report. */
   final Set<NodeId> down = new HashSet<>();
@@ -158,6 +165,31 @@ final class ModelCluster {
     edit(group).add(new PartitionLoad("t", null, 1, id, bytes, load, divides, bytes > 1_000));
   }
 
+  /** Adds an idle partition that no key divides. */
+  void putIndivisible(int group, long bytes) {
+    edit(group).add(new PartitionLoad("t", null, 1, nextPartition++, bytes, 0, false, false));
+  }
+
+  /** Lets all partitions grow, and halves those beyond 10 GiB, as their leaders do. */
+  void grow(double factor) {
+    for (int group : groups.keySet()) {
+      List<PartitionLoad> before = List.copyOf(edit(group));
+      edit(group).clear();
+      for (PartitionLoad one : before) {
+        long bytes = (long) (factor * one.bytes());
+        int pieces = bytes > GrowthWatch.PARTITION_BYTES_MAX ? 2 : 1;
+        for (int piece = 0; piece < pieces; piece++) {
+          put(group, bytes / pieces, one.load() / pieces, 0);
+        }
+      }
+    }
+  }
+
+  /** What the status would say about groups that stay too large. */
+  @Nullable String oversize() {
+    return persistence.oversize();
+  }
+
   /** Deletes all tables. */
   void clear() {
     groups.keySet().forEach(group -> edit(group).clear());
@@ -243,7 +275,8 @@ final class ModelCluster {
     Map<NodeId, DiskUse.Disk> disks = new HashMap<>();
     held.forEach((node, own) -> {
       long used = own.stream().mapToLong(sizes::get).sum();
-      disks.put(node, new DiskUse.Disk(diskBytes.applyAsLong(node), used, own));
+      long size = diskBytes.applyAsLong(node);
+      disks.put(node, new DiskUse.Disk(size, used, own, size));
     });
     return new DiskUse(disks, sizes, Set.copyOf(down));
   }
@@ -263,7 +296,17 @@ final class ModelCluster {
   /** Runs a round, and returns whether the cluster is at rest. */
   boolean round() {
     Membership before = membership;
-    List<Step> steps = persistence.next(load(), ++rounds * ROUND_MILLIS);
+    ClusterLoad load = load();
+    membership = DiskShares.recorded(before, load.disks(), 0);
+    if (!membership.equals(before)) {
+      place();
+      return false;
+    }
+    long began = System.nanoTime();
+    List<Step> steps = persistence.next(load, ++rounds * ROUND_MILLIS);
+    long nanos = System.nanoTime() - began;
+    planningNanos += nanos;
+    planningNanosMax = Math.max(planningNanosMax, nanos);
     if (!steps.isEmpty()) {
       carryOut(steps);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.NodeReport.Part;
+import dev.partita.engine.balance.NodeReport.Remnant;
 import dev.partita.engine.balance.NodeReport.Replica;
 import dev.partita.storage.format.FieldWriter;
 import java.util.Arrays;
@@ -47,7 +48,8 @@ class NodeReportTest {
         number(),
         load(),
         random.nextBoolean(),
-        Stream.generate(this::part).limit(random.nextInt(20)).toList());
+        Stream.generate(this::part).limit(random.nextInt(20)).toList(),
+        Stream.generate(() -> new Remnant(number(), number())).limit(random.nextInt(3)).toList());
   }
 
   @Test
@@ -59,6 +61,7 @@ class NodeReportTest {
               random.nextBoolean(),
               random.nextBoolean(),
               round % 3 == 0 ? OptionalLong.empty() : OptionalLong.of(round % 2 * (number() / 2)),
+              number(),
               Stream.generate(this::replica).limit(random.nextInt(4)).toList());
       byte[] record = report.encode();
       assertEquals(report, NodeReport.decode(record));
@@ -73,7 +76,7 @@ class NodeReportTest {
   void aNodeThatDoesNotMeasureItsHeadroomHasNone() {
     byte[] released = new FieldWriter().integer(1, 4).integer(2, 0).toRecord();
     assertEquals(
-        new NodeReport(4, false, false, OptionalLong.empty(), List.of()),
+        new NodeReport(4, false, false, OptionalLong.empty(), 0, List.of()),
         NodeReport.decode(released));
   }
 
@@ -85,13 +88,23 @@ class NodeReportTest {
     List<Part> parts = Collections.nCopies(2 * NodeReport.LISTED, part);
     Replica replica =
         new Replica(
-            Integer.MAX_VALUE, true, voters, true, most, most, Double.MAX_VALUE, true, parts);
+            Integer.MAX_VALUE,
+            true,
+            voters,
+            true,
+            most,
+            most,
+            Double.MAX_VALUE,
+            true,
+            parts,
+            Collections.nCopies(2 * NodeReport.LISTED, new Remnant(most, most)));
     NodeReport report =
         new NodeReport(
             Integer.MAX_VALUE,
             true,
             true,
             OptionalLong.of(most - 1),
+            most,
             Collections.nCopies(100, replica));
     assertTrue(report.encode().length <= NodeReport.bytesMax(100));
   }
