@@ -3,6 +3,7 @@ package dev.partita.backup.transfer;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.Records;
+import dev.partita.base.Internal;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -24,6 +25,11 @@ public final class JobParts<T> {
     if (!records.insert(key, part)) {
       records.update(key, _ -> part);
     }
+  }
+
+  @Internal
+  public boolean contains(int number) throws IOException {
+    return records.find(Integer.toString(number)) != null;
   }
 
   public T get(int number) throws IOException {

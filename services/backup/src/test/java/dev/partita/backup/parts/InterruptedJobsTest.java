@@ -206,4 +206,28 @@ class InterruptedJobsTest {
       jobs.checkExport();
     }
   }
+
+  /** Parts would not replace that file, so a reader of the data folder would get items twice. */
+  @Test
+  void anExportThatMayHaveUploadedAFileStaysUndivided() throws Exception {
+    start(Fault.UPGRADE, 5);
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    AtomicInteger uploads = new AtomicInteger();
+    cluster.hook =
+        (method, key, _) -> {
+          if (method.equals("PUT") && key.endsWith(".gz") && uploads.incrementAndGet() == 1) {
+            cluster.lake.objects.put(key, new byte[1]);
+            hanging.complete(null);
+            released.join();
+            throw new IOException("the response is lost");
+          }
+        };
+    jobs.startExport("");
+    hanging.join();
+    cluster.node.catalog().useFormat(PartChannel.FORMAT);
+    await(() -> cluster.service().parts().isDistributed());
+    released.complete(null);
+    jobs.checkExport();
+  }
 }

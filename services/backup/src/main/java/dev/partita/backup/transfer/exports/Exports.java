@@ -189,6 +189,7 @@ public final class Exports extends TransferJobs<ExportJob>
     ExportJob job = stored;
     ObjectStore store = open(job);
     if (job.progress().files() == 0) {
+      undivided(job).put(0, true);
       markStarted(store, new ExportLayout(job).startedKey());
     }
     TimeSlice slice = new TimeSlice(service);
@@ -263,7 +264,10 @@ public final class Exports extends TransferJobs<ExportJob>
   /** Divides a job that has not begun, if that is possible and worthwhile. */
   private ExportJob withPlan(ExportJob job) throws IOException {
     TableDescriptor table = engine.catalog().find(job.state().tableId());
-    if (table == null || job.progress().files() > 0 || !service.parts().isDistributed()) {
+    if (table == null
+        || job.progress().files() > 0
+        || !service.parts().isDistributed()
+        || undivided(job).contains(0)) {
       return job;
     }
     List<HashRange> ranges = HashRange.of(table, PartPlan.PARTS_MAX);
@@ -382,6 +386,11 @@ public final class Exports extends TransferJobs<ExportJob>
     return new JobParts<>(service, job.state(), "export-files" + part, ExportLayout.DataFile.class);
   }
 
+  /** Stored before the first file of a job without a plan, which parts would not replace. */
+  private JobParts<Boolean> undivided(ExportJob job) {
+    return new JobParts<>(service, job.state(), "export-undivided", Boolean.class);
+  }
+
   /** The files that the stored checkpoints cover. */
   private List<ExportLayout.Files> files(ExportJob job) throws IOException {
     PartPlan plan = job.plan();
@@ -404,6 +413,7 @@ public final class Exports extends TransferJobs<ExportJob>
     for (ExportLayout.Files part : files(job)) {
       part.records().delete(part.count());
     }
+    undivided(job).delete(1);
     PartPlan plan = job.plan();
     if (plan != null) {
       plan.delete(engine);
