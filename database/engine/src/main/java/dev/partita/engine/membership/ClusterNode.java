@@ -12,7 +12,7 @@ import dev.partita.base.NodeId;
  * @param host where other nodes reach it
  * @param port of its requests between nodes; its replicated logs listen at the next one
  * @param replicasMax how many replicas of data groups its memory allows, or {@link #UNKNOWN_LIMIT}
- * @param diskBytes the size of its file system; 0 while all nodes count as equal
+ * @param diskBytes the size of its disk for {@link DiskShares}; 0 while all nodes count as equal
  */
 public record ClusterNode(
     NodeId id,

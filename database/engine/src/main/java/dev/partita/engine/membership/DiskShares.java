@@ -24,6 +24,12 @@ public final class DiskShares {
   /** Sizes that differ by less than this count as equal. */
   private static final double TOLERANCE = 0.1;
 
+  /** A reported size can wander, as on ZFS, so a stored one shrinks only below this part of it. */
+  private static final double SHRUNK = 2.0 / 3;
+
+  /** If other files leave less than this part of a file system, only the rest counts. */
+  private static final double SHARED = 0.75;
+
   /** Until data would take this much of the smallest disk, its processors matter more. */
   private static final double FILL_MIN = 0.1;
 
@@ -94,13 +100,28 @@ public final class DiskShares {
     Membership next = membership;
     for (ClusterNode node : membership.members()) {
       DiskUse.Disk disk = use.disks().get(node.id());
+      long size = disk == null ? 0 : size(membership, node.id(), disk);
+      // Other files never reduce a stored size: replicas that leave would look like them.
       if (disk != null
-          && disk.totalBytes() > 0
-          && Math.abs(disk.totalBytes() - node.diskBytes()) > TOLERANCE * node.diskBytes()) {
-        next = next.with(node.withDisk(disk.totalBytes()));
+          && size > 0
+          && (size > (1 + TOLERANCE) * node.diskBytes()
+              || disk.totalBytes() < SHRUNK * node.diskBytes())) {
+        next = next.with(node.withDisk(size));
       }
     }
     return next;
+  }
+
+  /** 0 if it is unknown, as while replicas that are not open or complete look like other files. */
+  private static long size(Membership membership, NodeId node, DiskUse.Disk disk) {
+    if (disk.sizeBytes() >= SHARED * disk.totalBytes()) {
+      return disk.totalBytes();
+    }
+    boolean isComplete =
+        membership.placements().entrySet().stream()
+            .filter(group -> group.getKey() > 0 && group.getValue().nodes().contains(node))
+            .allMatch(group -> disk.complete().contains(group.getKey()));
+    return isComplete ? Math.max(1, disk.sizeBytes()) : 0;
   }
 
   private static boolean areStored(Membership membership) {

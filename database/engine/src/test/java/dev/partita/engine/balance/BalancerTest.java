@@ -89,8 +89,8 @@ class BalancerTest {
   void storesTheSizesOfUnequalDisksUnlessItIsPaused() {
     ReportingCluster cluster = new ReportingCluster(4, 4, 4, DiskShares.FORMAT);
     cluster.bytes = _ -> 4L << 30;
-    cluster.freeBytes = _ -> OptionalLong.of(50L << 30);
     cluster.diskBytes = node -> node.text().equals("n0") ? 200L << 30 : 100L << 30;
+    cluster.freeBytes = node -> OptionalLong.of(cluster.diskBytes.applyAsLong(node) - (20L << 30));
     cluster.balancer.pause().join();
     Membership before = cluster.catalog().membership();
     cluster.pass(DUE);

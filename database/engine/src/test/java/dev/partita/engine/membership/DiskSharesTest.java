@@ -80,6 +80,39 @@ class DiskSharesTest {
         List.of(4_000 * GB, 4_000 * GB), sizes(DiskShares.recorded(sized, disks(0, 4_000), 0)));
   }
 
+  /** ZFS reports a size less what other datasets and snapshots take. */
+  @Test
+  void aSizeThatWandersIsStoredOnce() {
+    Membership sized = DiskShares.recorded(nodes(2, 1), disks(500, 2_000, 4_000), 0);
+    assertSame(sized, DiskShares.recorded(sized, disks(500, 2_000, 3_000), 0));
+    assertEquals(
+        List.of(2_000 * GB, 2_000 * GB),
+        sizes(DiskShares.recorded(sized, disks(500, 2_000, 2_000), 0)));
+  }
+
+  /** Of six disks with room for 1 TB, the first has 4 TB, and room for {@code gigabytes}. */
+  private static DiskUse withSharedDisk(long gigabytes, Set<Integer> complete) {
+    Map<NodeId, DiskUse.Disk> disks =
+        new HashMap<>(disks(400, 0, 1_000, 1_000, 1_000, 1_000, 1_000).disks());
+    disks.put(id(0), new DiskUse.Disk(gigabytes * GB, 400 * GB, complete, 4_000 * GB));
+    return new DiskUse(disks, Map.of(), Set.of());
+  }
+
+  @Test
+  void aLargeDiskWithOtherFilesGetsOnlyTheShareThatItHasRoomFor() {
+    Membership even = PlacementPlan.next(nodes(6, 1), 20, Set.of());
+    Set<Integer> all = even.placements().keySet();
+    Membership plan = PlacementPlan.next(even, 20, Set.of(), Set.of(), withSharedDisk(1_000, all));
+    assertEquals(count(even, 0), count(plan, 0));
+    assertSame(plan, DiskShares.recorded(plan, withSharedDisk(500, all), 0), "leaving replicas");
+    assertEquals(
+        4_000 * GB, sizes(DiskShares.recorded(plan, withSharedDisk(3_800, all), 0)).getFirst());
+    assertEquals(
+        0,
+        sizes(DiskShares.recorded(even, withSharedDisk(600, Set.of()), 0)).getFirst(),
+        "replicas that are not open are no other files");
+  }
+
   private static List<Long> sizes(Membership membership) {
     return membership.members().stream().map(ClusterNode::diskBytes).toList();
   }
