@@ -137,7 +137,8 @@ final class LoadPlacer implements LoadPlacement {
   private void recordDisks(Survey survey, LoadSize size) throws IOException {
     UnaryOperator<Membership> change =
         latest -> DiskShares.recorded(latest, survey.disks(), size.itemBytes());
-    if (!change.apply(survey.membership).equals(survey.membership)) {
+    if (!BalancePause.isSet(catalog)
+        && !change.apply(survey.membership).equals(survey.membership)) {
       CompletableFuture<AppendOutcome> ended = new CompletableFuture<>();
       catalog.changeMembership(change, ended::complete);
       Blocking.await(() -> ended);

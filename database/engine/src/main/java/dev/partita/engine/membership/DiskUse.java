@@ -2,6 +2,7 @@ package dev.partita.engine.membership;
 
 import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -45,6 +46,13 @@ public record DiskUse(Map<NodeId, Disk> disks, Map<Integer, Long> groupBytes, Se
     Fill(double max) {
       this.max = max;
     }
+  }
+
+  /** The same without the sizes from which {@link DiskShares} would be stored. */
+  public DiskUse withoutTotals() {
+    Map<NodeId, Disk> plain = new HashMap<>(disks);
+    plain.replaceAll((_, disk) -> new Disk(disk.sizeBytes, disk.usedBytes, disk.complete));
+    return new DiskUse(plain, groupBytes, silent);
   }
 
   long bytes(int group) {

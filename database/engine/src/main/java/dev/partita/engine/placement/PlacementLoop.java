@@ -7,6 +7,7 @@ import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Placement;
 import dev.partita.engine.membership.PlacementPlan;
+import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.task.Task;
 import dev.partita.engine.task.TaskContext;
@@ -133,7 +134,9 @@ final class PlacementLoop implements Task {
   }
 
   private Membership plan(Membership from, Input input, DiskUse use) {
-    return PlacementPlan.next(from, catalog.groupCount(), input.away, input.full, use);
+    // New shares can move most replicas, which a pause postpones.
+    DiskUse counted = BalancePause.isSet(catalog) ? use.withoutTotals() : use;
+    return PlacementPlan.next(from, catalog.groupCount(), input.away, input.full, counted);
   }
 
   /** Without a silent node, the plan might use another zone, and copy the replica again later. */

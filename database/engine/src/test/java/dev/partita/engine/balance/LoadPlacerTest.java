@@ -233,6 +233,17 @@ class LoadPlacerTest {
   }
 
   @Test
+  void aLoadStoresNoDiskSizesDuringAPause() throws IOException {
+    start(6, 0);
+    cluster.diskBytes = node -> (node.text().compareTo("n3") < 0 ? 2_000 : 4_000) * GIB;
+    cluster.freeBytes = node -> OptionalLong.of(cluster.diskBytes.applyAsLong(node));
+    cluster.balancer.pause().join();
+    Membership before = cluster.catalog().membership();
+    assertEquals(1, load(1_000 * GIB, 1_000 * GIB).size());
+    assertEquals(before, cluster.catalog().membership());
+  }
+
+  @Test
   void aSilentNodeRefusesNothing() throws IOException {
     start(3, 100 * GIB);
     cluster.silent.add(new NodeId("n2"));

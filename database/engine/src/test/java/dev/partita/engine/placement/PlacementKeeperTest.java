@@ -8,11 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.ClusterNode.State;
+import dev.partita.engine.membership.DiskShares;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Zones;
+import dev.partita.engine.metadata.BalancePause;
 import dev.partita.engine.placement.GroupMembers.Replica;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +47,29 @@ class PlacementKeeperTest extends PlacementFixture {
     fullDisks.clear();
     pass(Duration.ofMinutes(2));
     assertEquals(1, open(new NodeId("d")).size());
+  }
+
+  /** The sizes would start moves all over the cluster, beside those that are needed. */
+  @Test
+  void aDrainStoresTheSizesOfDisksUnlessTheBalancerIsPaused() throws Exception {
+    catalog.useFormat(DiskShares.FORMAT);
+    Map<NodeId, DiskUse.Disk> reported = new HashMap<>();
+    for (String name : List.of("a", "b", "c", "d", "e")) {
+      long size = (name.equals("a") ? 200L : 100L) << 30;
+      reported.put(new NodeId(name), new DiskUse.Disk(size, 20L << 30, Set.of(1, 2), size));
+    }
+    disks = new DiskUse(reported, Map.of(), Set.of());
+    BalancePause.store(catalog, /* isPaused= */ true, _ -> {});
+    start("d", "c", Set.of());
+    in(State.DRAINING, "c");
+    pass(Duration.ofMinutes(2));
+    assertEquals(List.of("abd", "abd"), List.of(voters(1), voters(2)));
+    catalog.membership().members().forEach(node -> assertEquals(0, node.diskBytes()));
+    BalancePause.store(catalog, /* isPaused= */ false, _ -> {});
+    start("e", "b", Set.of());
+    in(State.DRAINING, "b");
+    pass(Duration.ofMinutes(2));
+    catalog.membership().members().forEach(node -> assertTrue(node.diskBytes() > 0));
   }
 
   @Test
