@@ -20,6 +20,7 @@ import dev.partita.protocol.JsonProtocol;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,15 @@ class WaitingWriteTest {
     send(operation, request.formatted(STATEMENT));
     assertEquals(1, waiting.size());
     assertEquals(503, responses.getFirst().produce().status());
+  }
+
+  @Test
+  void theLargestBatchOfStatementsNeedsNoMoreThanTheLargestBody() {
+    String statements = String.join(",", Collections.nCopies(25, STATEMENT));
+    String batch = "{'Statements':[" + statements + "]}";
+    freeBytes = (16 << 20) - batch.length();
+    send("BatchExecuteStatement", batch);
+    assertEquals(1, waiting.size());
   }
 
   private static void assertOneCopy(Item item) {

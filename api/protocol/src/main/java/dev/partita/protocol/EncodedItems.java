@@ -29,6 +29,8 @@ final class EncodedItems {
   /** Like the values of a small body, small parameters are not charged. */
   private static final int FREE_BYTES = 8 << 10;
 
+  private static final int BODY_BYTES_MAX = 16 << 20;
+
   private EncodedItems() {}
 
   /** An equal request whose large items are only encoded. Its values must be valid. */
@@ -47,11 +49,12 @@ final class EncodedItems {
   }
 
   /**
-   * Charges the items that statements encode later, beside their parameters.
+   * Charges the items that statements encode later, beside their parameters. With the body, that is
+   * at most the largest body, for which even the smallest budget has room.
    *
    * @throws ApiException a retryable error if the budget is used up
    */
-  static void chargeStatements(ApiRequest request, MemoryBudget budget) {
+  static void chargeStatements(ApiRequest request, int bodyBytes, MemoryBudget budget) {
     long bytes =
         switch (request) {
           case ExecuteStatementRequest one -> size(one.parameters());
@@ -61,7 +64,8 @@ final class EncodedItems {
               all.transactStatements().stream().mapToLong(one -> size(one.parameters())).sum();
           default -> 0;
         };
-    if (bytes > FREE_BYTES && !budget.charge(bytes)) {
+    long charged = Math.min(bytes, BODY_BYTES_MAX - bodyBytes);
+    if (charged > FREE_BYTES && !budget.charge(charged)) {
       throw new ApiException(ApiError.overloaded());
     }
   }

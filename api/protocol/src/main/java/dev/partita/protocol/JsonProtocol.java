@@ -153,7 +153,7 @@ public final class JsonProtocol implements WireHandler {
       checked = other.withTables(members.tables());
     } else {
       checked = EncodedItems.of(checked);
-      EncodedItems.chargeStatements(checked, budget);
+      EncodedItems.chargeStatements(checked, request.body().length, budget);
     }
     if (request.toleratedIndexes() != null) {
       checked = tolerating(checked, request.toleratedIndexes());
