@@ -336,7 +336,7 @@ final class Repair {
       try {
         return fetchFrom(source, found);
       } catch (SnapshotPasses.OutrunException outrun) {
-        // The leader is a better source, because it holds its log back for a transfer.
+        // The next attempt asks the leader first, which may compact less.
         fetched.forgetSource();
         throw outrun;
       } catch (IOException | StorageException failed) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The copies that a replica offers to others that are too far behind to be served from the log.
  * Each is a checkpoint, by hard links, and holds the log back that comes after it: until a minute
- * after its last use, so that whoever has fetched it can go on from there. Thread-safe.
+ * after its last use, so that whoever has fetched it can go on from there. The receiver has the
+ * other replicas do the same, because it continues from the log of whichever leads. Thread-safe.
  */
 final class StoreCopies implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(StoreCopies.class);
@@ -36,6 +38,11 @@ final class StoreCopies implements AutoCloseable {
   private final Replica replica;
   private final Path directory;
   private final Map<Long, Offered> offered = new LinkedHashMap<>();
+
+  /** The copies of other replicas, by id. */
+  private final Map<Long, Held> held = new HashMap<>();
+
+  private record Held(long lastIndex, long renewedAtNanos) {}
 
   private static final class Offered {
     final StoreCopy copy;
@@ -71,7 +78,15 @@ final class StoreCopies implements AutoCloseable {
         forget(copy);
         yield ByteString.EMPTY;
       }
+      case Request.Hold(long copy, long lastIndex) -> {
+        hold(copy, lastIndex);
+        yield ByteString.EMPTY;
+      }
     };
+  }
+
+  private synchronized void hold(long copy, long lastIndex) {
+    held.put(copy, new Held(lastIndex, node.clock().monotonicNanos()));
   }
 
   private synchronized StoreCopy make() throws IOException {
@@ -130,7 +145,9 @@ final class StoreCopies implements AutoCloseable {
   /** Expires idle snapshots, and returns the index through which the others allow a purge. */
   synchronized long purgeable() {
     long now = node.clock().monotonicNanos();
-    long purgeable = Long.MAX_VALUE;
+    held.values().removeIf(copy -> now - copy.renewedAtNanos > IDLE_NANOS_MAX);
+    long purgeable =
+        held.values().stream().mapToLong(copy -> copy.lastIndex - 1).min().orElse(Long.MAX_VALUE);
     for (Iterator<Offered> each = offered.values().iterator(); each.hasNext(); ) {
       Offered copy = each.next();
       if (now - copy.usedAtNanos > IDLE_NANOS_MAX) {
@@ -146,6 +163,7 @@ final class StoreCopies implements AutoCloseable {
   @Override
   public synchronized void close() {
     offered.clear();
+    held.clear();
     delete(directory);
   }
 

@@ -28,6 +28,7 @@ record StoreCopy(long id, long lastIndex, List<StoreFile> files) {
   private static final byte MAKE = 1;
   private static final byte READ = 2;
   private static final byte FORGET = 3;
+  private static final byte HOLD = 4;
 
   /** A file of the copy. */
   record StoreFile(String name, long size) {}
@@ -43,6 +44,9 @@ record StoreCopy(long id, long lastIndex, List<StoreFile> files) {
     /** Forget a copy. */
     record Forget(long copy) implements Request {}
 
+    /** Retain the log after another replica's copy, which ends at {@code lastIndex}. */
+    record Hold(long copy, long lastIndex) implements Request {}
+
     /** What is sent. */
     default ByteString encode() {
       ByteBuffer bytes = ByteBuffer.allocate(1 + 2 * Long.BYTES + Integer.BYTES);
@@ -51,6 +55,7 @@ record StoreCopy(long id, long lastIndex, List<StoreFile> files) {
         case Read(long copy, int file, long offset) ->
             bytes.put(READ).putLong(copy).putInt(file).putLong(offset);
         case Forget(long copy) -> bytes.put(FORGET).putLong(copy);
+        case Hold(long copy, long lastIndex) -> bytes.put(HOLD).putLong(copy).putLong(lastIndex);
       }
       return ByteString.copyFrom(bytes.flip());
     }
@@ -71,6 +76,9 @@ record StoreCopy(long id, long lastIndex, List<StoreFile> files) {
       }
       if (kind == FORGET && bytes.remaining() == Long.BYTES) {
         return new Forget(bytes.getLong());
+      }
+      if (kind == HOLD && bytes.remaining() == 2 * Long.BYTES) {
+        return new Hold(bytes.getLong(), bytes.getLong());
       }
       throw new IllegalArgumentException(NOT_UNDERSTOOD);
     }

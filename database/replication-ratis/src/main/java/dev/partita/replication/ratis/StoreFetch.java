@@ -22,6 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,10 @@ final class StoreFetch implements AutoCloseable {
   private final List<Integer> missing = new ArrayList<>();
 
   private Map<String, String> ids = Map.of();
+
+  /** The members that may lead later, apart from the source. */
+  private List<Member> others = List.of();
+
   private long missingBytes;
   private long fetchedBytes;
   private long reportedAtNanos;
@@ -144,6 +149,12 @@ final class StoreFetch implements AutoCloseable {
    */
   @Nullable Snapshot fetch(int speedup) throws IOException {
     RaftConfigurationProto members = source.configuration();
+    others =
+        ProtoUtils.toRaftPeers(members.getPeersList()).stream()
+            .map(Member::of)
+            .filter(voter -> !List.of(node.self().id(), source.peer().id()).contains(voter.id()))
+            .toList();
+    holdLogs();
     for (int number : missing) {
       Path file = download(number, speedup);
       String id = ids.get(name(number));
@@ -159,11 +170,28 @@ final class StoreFetch implements AutoCloseable {
     for (Map.Entry<String, String> file : ids.entrySet()) {
       files.link(file.getValue(), target.resolve(file.getKey()));
     }
+    holdLogs();
     Directories.force(target);
     boolean isDisputed = isSourceDisputed();
     // Fails if the source has replaced its store, to which that answer would then refer.
     var _ = read(new Request.Read(copy.id(), 0, copy.files().getFirst().size()));
     return open(members, isDisputed);
+  }
+
+  /**
+   * Has the other voters retain the log after the snapshot for another minute, as its source does.
+   * Does not wait: one that is down or older at most causes another pass.
+   */
+  private void holdLogs() {
+    for (Member voter : others) {
+      Thread.startVirtualThread(() -> {
+        try (PeerClient client = new PeerClient(node, groupId, node.peers().resolve(voter))) {
+          client.ask(new Request.Hold(copy.id(), copy.lastIndex()).encode(), READ_TIMEOUT);
+        } catch (IOException failed) {
+          LOGGER.debug("Failed to have {} retain its log", voter, failed);
+        }
+      });
+    }
   }
 
   private boolean isSourceDisputed() throws IOException {
@@ -248,6 +276,7 @@ final class StoreFetch implements AutoCloseable {
     long now = node.clock().monotonicNanos();
     if (now - reportedAtNanos >= REPORT_NANOS) {
       reportedAtNanos = now;
+      holdLogs();
       LOGGER.info(
           "group {}: fetched {} of {} MiB of the snapshot",
           groupId,

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -160,6 +161,35 @@ class SnapshotPassesTest {
     cluster.node(away).node.useBudget(budget(SLOW));
     awaitCaughtUp();
     assertTrue(isInStore(first), "the first file was fetched again");
+  }
+
+  @Test
+  void theLeaderRetainsTheLogAfterTheSnapshotOfAFollower() throws IOException {
+    cluster.network.setCut(away, true);
+    TestReplica back = cluster.start(away);
+    String follower = cluster.members.get(3 - cluster.leaderIndex() - away).id();
+    Path incoming = Files.createDirectories(cluster.directory(away).resolve("incoming/3"));
+    Files.writeString(incoming.resolve("SOURCE"), follower);
+    AtomicInteger installations = new AtomicInteger();
+    cluster.node(away).decorator =
+        store -> {
+          if (!Files.exists(incoming.resolve("store")) && installations.incrementAndGet() == 1) {
+            outrunTheTail();
+          }
+          return store;
+        };
+    cluster.network.setCut(away, false);
+    TestCluster.await(() -> installations.get() > 1 || back.applied() > 0);
+    assertEquals(1, installations.get());
+    awaitCaughtUp();
+  }
+
+  /** Writes four times the tail, and leaves time for the purges, which run every second. */
+  private void outrunTheTail() {
+    for (int entry = 0; entry < 100; entry++) {
+      put("hot" + entry % 4, 30_000);
+    }
+    LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
   }
 
   @Test
