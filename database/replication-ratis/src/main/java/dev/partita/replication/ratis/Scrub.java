@@ -22,6 +22,7 @@ final class Scrub {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Scrub.class);
   private static final Duration FIRST_AFTER = Duration.ofMinutes(1);
+  private static final Duration PAUSE_STEP = Duration.ofMillis(100);
 
   private final NodeParts node;
   private final int groupId;
@@ -91,11 +92,19 @@ final class Scrub {
         lastFile,
         (number, bytes) -> {
           progress.verified(store, number, bytes);
-          long readNanos = node.clock().monotonicNanos() - fileStartNanos;
-          LockSupport.parkNanos((long) (1e9 * bytes / pace.scrubBytesPerSecond()) - readNanos);
+          pauseUntil(fileStartNanos + (long) (1e9 * bytes / pace.scrubBytesPerSecond()));
           fileStartNanos = node.clock().monotonicNanos();
         },
         () -> progress.complete(node.clock().wallMillis()));
+  }
+
+  /** The pause after a large file takes half a minute, which must not delay a stop. */
+  private void pauseUntil(long endNanos) {
+    for (long left = endNanos - node.clock().monotonicNanos();
+        left > 0 && !log.isClosed() && !Thread.currentThread().isInterrupted();
+        left = endNanos - node.clock().monotonicNanos()) {
+      LockSupport.parkNanos(Math.min(left, PAUSE_STEP.toNanos()));
+    }
   }
 
   /** Returns the damage that was found, whose repair has then started; null if there is none. */

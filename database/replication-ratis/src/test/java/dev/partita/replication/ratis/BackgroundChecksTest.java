@@ -10,15 +10,20 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Durability;
 import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.WritableStore;
+import dev.partita.storage.WritableStore.FileProgress;
 import dev.partita.storage.WriteSet;
 import dev.partita.storage.rocksdb.RocksDbStore;
 import dev.partita.storage.rocksdb.SharedMemory;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +117,52 @@ class BackgroundChecksTest {
     assertEquals(ColumnFamily.values().length, all.size());
     assertEquals(all.subList(2, all.size()), resumed);
     assertEquals(0, new ScrubProgress(file).lastFile(directory.resolve("8")), "another store");
+  }
+
+  @Test
+  void aStopEndsThePauseAfterALargeFile() {
+    CompletableFuture<Boolean> started = new CompletableFuture<>();
+    CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
+    Member self = Ports.members(1).getFirst();
+    try (TestNode node = new TestNode(self, directory)) {
+      node.decorator =
+          store ->
+              verifying(
+                  store,
+                  progress -> {
+                    started.complete(true);
+                    try {
+                      progress.verified(1, 1L << 40);
+                    } finally {
+                      wasInterrupted.complete(Thread.currentThread().isInterrupted());
+                    }
+                  });
+      try (TestReplica replica = new TestReplica(node, 1, List.of(self))) {
+        replica.awaitLeadership();
+        replica.log.scrubber().makeDue();
+        started.join();
+        TestCluster.await(() -> Files.exists(directory.resolve("scrubbed/1")));
+      }
+    }
+    assertFalse(wasInterrupted.join(), "the node has waited for the scrub in vain");
+  }
+
+  private static WritableStore verifying(WritableStore store, Consumer<FileProgress> scrub) {
+    return (WritableStore)
+        Proxy.newProxyInstance(
+            WritableStore.class.getClassLoader(),
+            new Class<?>[] {WritableStore.class},
+            (_, method, arguments) -> {
+              if (method.getName().equals("verifyAfter")) {
+                scrub.accept((FileProgress) arguments[1]);
+                return null;
+              }
+              try {
+                return method.invoke(store, arguments);
+              } catch (InvocationTargetException failed) {
+                throw failed.getCause();
+              }
+            });
   }
 
   @Test
