@@ -142,7 +142,7 @@ final class FetchedFiles {
   /** Whether the source has failed for less than half the time that its files took to fetch. */
   boolean isSourceWorthWaitingFor() throws IOException {
     long bytes = ids().stream().mapToLong(id -> files.resolve(id).toFile().length()).sum();
-    long fetchNanos = (long) (1e9 * bytes / node.budget().copyBytesPerSecond());
+    long fetchNanos = (long) (1e9 * bytes / node.downloads().bytesPerSecond(node.budget()));
     return node.clock().monotonicNanos() - progressAtNanos
         < Math.min(fetchNanos / 2, PATIENCE_NANOS_MAX);
   }
