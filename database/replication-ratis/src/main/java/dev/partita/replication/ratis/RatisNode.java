@@ -105,10 +105,13 @@ public final class RatisNode implements AutoCloseable {
       Clock clock,
       FatalErrorHandler fatalErrorHandler)
       throws IOException {
-    this.scheduler = BrokenInvariants.scheduler("replication", 2, fatalErrorHandler);
+    int processors = Runtime.getRuntime().availableProcessors();
+    // The groups of a node grow with its processors, and a flush holds its thread until it is done.
+    int threads = Math.clamp(processors / 4, 2, 16);
+    this.scheduler = BrokenInvariants.scheduler("replication", threads, fatalErrorHandler);
     this.background = BrokenInvariants.scheduler("replication-disk", 1, fatalErrorHandler);
     this.connecting = BrokenInvariants.scheduler("replication-connections", 1, fatalErrorHandler);
-    this.flushing = BrokenInvariants.scheduler("replication-flush", 2, fatalErrorHandler);
+    this.flushing = BrokenInvariants.scheduler("replication-flush", threads, fatalErrorHandler);
     this.scrubbing = BrokenInvariants.scheduler("replication-scrub", 1, fatalErrorHandler);
     this.comparing = BrokenInvariants.scheduler("replication-compare", 1, fatalErrorHandler);
     this.electing = BrokenInvariants.scheduler("replication-elections", 1, fatalErrorHandler);
@@ -127,9 +130,8 @@ public final class RatisNode implements AutoCloseable {
             ServerProperties.parameters(settings.security()),
             new Semaphore(COPIES_MAX),
             new ComparisonTurns(),
-            new CheckPace(Runtime.getRuntime().availableProcessors()),
-            new RoundLimit(
-                Runtime.getRuntime().availableProcessors(), pressure::isHigh, Clock.SYSTEM),
+            new CheckPace(processors),
+            new RoundLimit(processors, pressure::isHigh, Clock.SYSTEM),
             diskSpace,
             new FullDisks(settings.self(), diskSpace, peers),
             clock,
