@@ -203,7 +203,7 @@ final class DataGroups implements AutoCloseable {
     created.readFromAnyReplica(
         new ReplicaSelector(
             node -> shareZone(cluster.seat().node(), node),
-            basics.scheduler(),
+            basics.timers(),
             clock,
             basics.random()));
     return created;
