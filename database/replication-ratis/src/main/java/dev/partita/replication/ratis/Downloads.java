@@ -13,6 +13,9 @@ final class Downloads {
   /** The time left follows from the last one or two periods of this length. */
   private static final long PERIOD_NANOS = 5_000_000_000L;
 
+  /** Even at the lowest rate, a piece arrives every second. */
+  private static final long STALL_NANOS = 3_000_000_000L;
+
   private final DiskSpace disk;
   private final LongSupplier reclaimableBytes;
   private final Clock clock;
@@ -26,6 +29,7 @@ final class Downloads {
     final long totalBytes;
     final @Nullable String obstacle;
     long fetchedBytes;
+    long advancedAtNanos;
     Mark older;
     Mark newer;
 
@@ -87,6 +91,7 @@ final class Downloads {
     if (pass != null) {
       pass.fetchedBytes = fetchedBytes;
       long now = clock.monotonicNanos();
+      pass.advancedAtNanos = now;
       if (now - pass.newer.nanos >= PERIOD_NANOS) {
         pass.older = pass.newer;
         pass.newer = new Mark(fetchedBytes, now);
@@ -110,9 +115,11 @@ final class Downloads {
       return null;
     }
     long recentBytes = pass.fetchedBytes - pass.older.bytes;
-    double seconds = (clock.monotonicNanos() - pass.older.nanos) / 1e9;
+    long now = clock.monotonicNanos();
+    double seconds = (now - pass.older.nanos) / 1e9;
+    boolean isMoving = recentBytes > 0 && now - pass.advancedAtNanos < STALL_NANOS;
     Long secondsLeft =
-        recentBytes > 0 ? (Long) Math.round(seconds * pass.bytesLeft() / recentBytes) : null;
+        isMoving ? (Long) Math.round(seconds * pass.bytesLeft() / recentBytes) : null;
     return new SnapshotProgress(
         pass.source, pass.fetchedBytes, pass.totalBytes, secondsLeft, pass.obstacle);
   }

@@ -46,6 +46,17 @@ class DownloadsTest {
   }
 
   @Test
+  void theTimeLeftIsUnknownWhileNothingArrives() {
+    assertNull(downloads.begin(1, "a", 100 * MIB));
+    downloads.advance(1, ++seconds * MIB);
+    assertEquals(99, downloads.progress(1).secondsLeft());
+    seconds += 3;
+    assertEquals(new SnapshotProgress("a", MIB, 100 * MIB, null, null), downloads.progress(1));
+    downloads.advance(1, 2 * MIB);
+    assertEquals(196, downloads.progress(1).secondsLeft());
+  }
+
+  @Test
   void aPassThatDoesNotFitBesideAnotherIsRefusedAndReported() {
     assertNull(downloads.begin(1, "a", 600 * MIB));
     String obstacle = downloads.begin(2, "b", 401 * MIB);
