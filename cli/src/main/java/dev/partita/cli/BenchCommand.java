@@ -21,6 +21,7 @@ import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.CostCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.MigrationRatesCommand;
+import dev.partita.cli.bench.PoolsCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
 import dev.partita.cli.bench.TablesCommand;
 import dev.partita.cli.bench.VectorsCommand;
@@ -193,6 +194,7 @@ final class BenchCommand implements Callable<Integer> {
           .addSubcommand(new MigrationRatesCommand(surroundings))
           .addSubcommand(new VectorsCommand(surroundings))
           .addSubcommand(new CostCommand(surroundings))
+          .addSubcommand(new PoolsCommand(surroundings))
           .addSubcommand(new TablesCommand(surroundings))
           .addSubcommand(new RestoreRatesCommand())
           .addSubcommand(new EncryptionRatesCommand());

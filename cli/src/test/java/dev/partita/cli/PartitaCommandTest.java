@@ -221,6 +221,7 @@ class PartitaCommandTest {
     assertEquals(2, run("bench", "--operation", "transact", "--transaction-items", "101"));
     assertEquals(2, run("bench", "--read-stream", "--ceiling"));
     assertEquals(2, run("bench", "--ceiling", "--operation", "query"));
+    assertEquals(2, run("bench", "pools", "--groups", "0"));
     assertEquals(2, run("bench", "compare"));
     assertEquals(2, run("bench", "compare", "--rows", "paced", "--rounds", "0"));
     assertEquals(2, run("bench", "compare", "--etcd", "no-such-file"));

@@ -36,6 +36,7 @@ import java.util.function.Function;
 final class Subjects {
   private static final int NODES = 3;
   private static final int MEBIBYTES = 1_024;
+  private static final int LARGE_MEBIBYTES = 4_096;
   private static final int CONNECTIONS = 64;
   private static final int SEARCH_CONNECTIONS = 4;
   private static final int KEYS = Math.toIntExact(Pages.TABLE.count());
@@ -77,14 +78,7 @@ final class Subjects {
   /** Three nodes with a table that has a partition in each group. */
   Subject cluster(Ports ports, int groups, List<Integer> connections)
       throws IOException, InterruptedException {
-    String members = ChildProcesses.members(NODES, _ -> "127.0.0.1", ports::take);
-    List<Child> nodes = new ArrayList<>();
-    for (int node = 0; node < NODES; node++) {
-      Path data = Path.of(home + "-" + node);
-      List<String> options =
-          List.of(ChildProcesses.nodeOption(data, node, members), "--replication-groups=" + groups);
-      nodes.add(children.partita(launcher, data, MEBIBYTES, options));
-    }
+    List<Child> nodes = nodes(ports, groups, MEBIBYTES, /* javaOption= */ "");
     Endpoint first = open(children.awaitReady(nodes).getFirst());
     new ApiClient(first)
         .call("CreateTable", CREATE.formatted(TABLE, groups * PARTITION_WRITE_UNITS));
@@ -95,6 +89,56 @@ final class Subjects {
           items(new Workload(first, PLAIN, Operation.PUT, Items.USUAL_BYTES, count)));
     }
     return new Subject(handles(nodes), loads, Map.of());
+  }
+
+  private List<Child> nodes(Ports ports, int groups, int mebibytes, String javaOption)
+      throws IOException {
+    String members = ChildProcesses.members(NODES, _ -> "127.0.0.1", ports::take);
+    List<Child> nodes = new ArrayList<>();
+    for (int node = 0; node < NODES; node++) {
+      Path data = Path.of(home + "-" + node);
+      List<String> options =
+          List.of(ChildProcesses.nodeOption(data, node, members), "--replication-groups=" + groups);
+      nodes.add(children.partita(launcher, data, mebibytes, options, javaOption));
+    }
+    return nodes;
+  }
+
+  /**
+   * Three nodes that are told of {@code processors}, with a load of puts on each. The table and its
+   * index have a partition for each group.
+   */
+  Subject indexedCluster(Ports ports, int groups, int processors)
+      throws IOException, InterruptedException {
+    List<Child> nodes =
+        nodes(ports, groups, LARGE_MEBIBYTES, "-XX:ActiveProcessorCount=" + processors);
+    List<URI> addresses = children.awaitReady(nodes);
+    new ApiClient(open(addresses.getFirst())).call("CreateTable", indexedTable(groups));
+    var table = new BenchmarkSettings.Table(TABLE, 1, Optional.empty());
+    Map<String, Subject.Load> loads = new LinkedHashMap<>();
+    for (URI address : addresses) {
+      loads.put(
+          address.toString(),
+          items(new Workload(open(address), table, Operation.PUT, Items.USUAL_BYTES, CONNECTIONS)));
+    }
+    return new Subject(handles(nodes), loads, Map.of());
+  }
+
+  private static String indexedTable(int partitions) {
+    return """
+    {"TableName":"%1$s",
+     "ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":%2$d},
+     "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"},
+                  {"AttributeName":"sk","KeyType":"RANGE"}],
+     "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"},
+                             {"AttributeName":"sk","AttributeType":"S"},
+                             {"AttributeName":"g1","AttributeType":"N"}],
+     "GlobalSecondaryIndexes":[{"IndexName":"by_g1",
+       "KeySchema":[{"AttributeName":"g1","KeyType":"HASH"}],
+       "Projection":{"ProjectionType":"ALL"},
+       "ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":%2$d}}]}
+    """
+        .formatted(TABLE, partitions * PARTITION_WRITE_UNITS);
   }
 
   /** One server as the production checklist configures it. */

@@ -1,6 +1,7 @@
 /**
  * Measures the servers' processor time for each request, against another build, for {@code partita
- * bench cost}. It starts its own servers on loopback.
+ * bench cost}, and for each pool of threads, for {@code partita bench pools}. It starts its own
+ * servers on loopback.
  */
 @Internal
 @NullMarked

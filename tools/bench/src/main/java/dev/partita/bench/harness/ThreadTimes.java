@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,14 @@ public final class ThreadTimes {
       kinds.merge(kind, new Use(kind, use.cpuNanos, use.runs), (a, b) -> a.plus(b, 1));
     });
     return kinds.values().stream().sorted((a, b) -> Long.compare(b.cpuNanos, a.cpuNanos)).toList();
+  }
+
+  /** Each thread by itself. {@code names} replace the kernel's. */
+  public List<Use> byThread(Map<Long, String> names) {
+    List<Use> all = new ArrayList<>();
+    threads.forEach(
+        (id, use) -> all.add(new Use(names.getOrDefault(id, use.name), use.cpuNanos, use.runs)));
+    return all;
   }
 
   public static String kind(String name) {

@@ -1,0 +1,69 @@
+package dev.partita.cli.bench;
+
+import dev.partita.base.Clock;
+import dev.partita.base.Internal;
+import dev.partita.bench.cost.PoolBenchmark;
+import dev.partita.bench.harness.ReportTables;
+import dev.partita.cli.options.Surroundings;
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code partita bench pools}. */
+@Internal
+@Command(
+    name = "pools",
+    description = "Estimates at how many cores each pool of threads would saturate.",
+    sortOptions = false,
+    showDefaultValues = true)
+public final class PoolsCommand extends BenchSubcommand {
+  @Option(names = "--processors", paramLabel = "N", description = "That each node is told of.")
+  private int processors = 32;
+
+  @Option(names = "--groups", paramLabel = "N", description = "Replication groups.")
+  private int groups = 12;
+
+  @Option(names = "--first-port", paramLabel = "PORT", description = "Of the cluster's nodes.")
+  private int firstPort = 21_000;
+
+  @Option(names = "--warm-up", paramLabel = "SECONDS", description = "Before the measurement.")
+  private double warmUpSeconds = 60;
+
+  @Option(names = "--duration", paramLabel = "SECONDS", description = "Of the measurement.")
+  private double durationSeconds = 20;
+
+  private final Surroundings surroundings;
+
+  /** Creates the command, which starts servers with the launcher that started it. */
+  public PoolsCommand(Surroundings surroundings) {
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  Measurement prepare() {
+    if (processors < 1 || groups < 1 || !(durationSeconds >= 1) || !(warmUpSeconds >= 1)) {
+      throw new IllegalArgumentException(
+          "--processors, --groups, --warm-up and --duration must be at least 1");
+    }
+    if (firstPort < 1_024 || firstPort > 65_000) {
+      throw new IllegalArgumentException("--first-port must be 1024 to 65000");
+    }
+    return this::measure;
+  }
+
+  private Result measure() throws IOException, InterruptedException {
+    var settings =
+        new PoolBenchmark.Settings(
+            surroundings.program(),
+            processors,
+            groups,
+            firstPort,
+            seconds(warmUpSeconds),
+            seconds(durationSeconds));
+    List<Map<String, Object>> pools = new PoolBenchmark(settings, Clock.SYSTEM, System.err).run();
+    return new Result(ReportTables.table(pools), new JsonTree(pools).json() + "\n", true);
+  }
+}
