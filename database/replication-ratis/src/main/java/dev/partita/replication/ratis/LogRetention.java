@@ -76,9 +76,13 @@ final class LogRetention {
   synchronized boolean isGranted(Borrower borrower) {
     loans.keySet().removeIf(each -> !each.isActive());
     recallAbove(entriesMax, Loan::entries);
-    long spare = disk.freeBytes().orElse(0) - RESERVED_WATERMARKS * disk.watermarkBytes();
-    recallAbove(spare, Loan::bytes);
+    recallAbove(spareBytes(), Loan::bytes);
     return loans.containsKey(borrower);
+  }
+
+  /** The free disk space that logs may take beyond their tails; negative if there is none. */
+  long spareBytes() {
+    return disk.freeBytes().orElse(0) - RESERVED_WATERMARKS * disk.watermarkBytes();
   }
 
   /** The disk space that loans would give up. */

@@ -145,7 +145,9 @@ final class StoreCopies implements AutoCloseable {
   /** Expires idle snapshots, and returns the index through which the others allow a purge. */
   synchronized long purgeable() {
     long now = node.clock().monotonicNanos();
-    held.values().removeIf(copy -> now - copy.renewedAtNanos > IDLE_NANOS_MAX);
+    // Otherwise one slow copy could fill the disks of all voters at once.
+    boolean isShortOfSpace = !held.isEmpty() && node.retention().spareBytes() <= 0;
+    held.values().removeIf(copy -> isShortOfSpace || now - copy.renewedAtNanos > IDLE_NANOS_MAX);
     long purgeable =
         held.values().stream().mapToLong(copy -> copy.lastIndex - 1).min().orElse(Long.MAX_VALUE);
     for (Iterator<Offered> each = offered.values().iterator(); each.hasNext(); ) {
