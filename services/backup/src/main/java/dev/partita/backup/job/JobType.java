@@ -1,6 +1,7 @@
 package dev.partita.backup.job;
 
 import dev.partita.base.Internal;
+import dev.partita.engine.parts.PartContext;
 import dev.partita.engine.task.Ownership;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,15 @@ public interface JobType<J extends Job> {
   @Internal
   default @Nullable RunningParts divide(J job, Ownership ownership) throws IOException {
     return null;
+  }
+
+  /**
+   * Continues a part, on its worker. It may return early at a checkpoint, and may overlap with
+   * another attempt of the same part.
+   */
+  @Internal
+  default void runPart(J job, byte[] checkpoint, PartContext context) throws IOException {
+    throw new IOException("this node cannot run parts of a job of kind " + kind());
   }
 
   /**

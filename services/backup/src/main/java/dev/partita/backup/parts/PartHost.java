@@ -92,7 +92,7 @@ public final class PartHost implements AutoCloseable {
     return isDistributed() && bytes >= DIVIDED_BYTES_MIN;
   }
 
-  /** Starts the unfinished parts of a {@link DivisibleJobType} or of a {@link #SCAN}. */
+  /** Starts the unfinished parts of a {@link JobType} or of a {@link #SCAN}. */
   public <C extends Checkpoint> DividedJob<C> start(
       DividedJob.Description<C> job, Ownership ownership) throws IOException {
     return new DividedJob<>(engine, job.kind().equals(SCAN) ? scans : jobs, job, ownership);
@@ -101,22 +101,20 @@ public final class PartHost implements AutoCloseable {
   private Task jobPart(Bytes job, Bytes checkpoint, PartContext context) throws IOException {
     Subject subject = RecordJson.read(job.array(), Subject.class);
     for (JobType<?> type : local.jobTypes()) {
-      if (type instanceof DivisibleJobType<?, ?> divisible && type.kind().equals(subject.kind)) {
-        return () -> translating(() -> run(divisible, subject.id, checkpoint, context));
+      if (type.kind().equals(subject.kind)) {
+        return () -> translating(() -> run(type, subject.id, checkpoint, context));
       }
     }
     throw new IOException("this node cannot run parts of a job of kind " + subject.kind);
   }
 
-  private <J extends Job, C extends Checkpoint> long run(
-      DivisibleJobType<J, C> type, String id, Bytes checkpoint, PartContext context)
-      throws IOException {
+  private <J extends Job> long run(
+      JobType<J> type, String id, Bytes checkpoint, PartContext context) throws IOException {
     J job = Jobs.records(engine.systemTable(), type).find(id);
     if (job == null || job.endedMillis() != 0) {
       throw new PermanentFailure("job " + id + " has ended");
     }
-    type.runPart(
-        job, RecordJson.read(checkpoint.array(), type.checkpointType()), new PartReports(context));
+    type.runPart(job, checkpoint.array(), context);
     return Task.DONE;
   }
 

@@ -2,7 +2,6 @@ package dev.partita.backup.restore;
 
 import dev.partita.backup.parts.Checkpoint;
 import dev.partita.backup.parts.HashRange;
-import dev.partita.base.Internal;
 import dev.partita.storage.format.ItemKeyFormat;
 
 /**
@@ -10,8 +9,7 @@ import dev.partita.storage.format.ItemKeyFormat;
  *
  * @param after the rows of the range up to this key are loaded
  */
-@Internal
-public record RestorePart(HashRange range, byte[] after, long items) implements Checkpoint {
+record RestorePart(HashRange range, byte[] after, long items) implements Checkpoint {
   @Override
   public long location() {
     return ItemKeyFormat.hashOf(after);

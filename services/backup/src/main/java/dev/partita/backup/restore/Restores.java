@@ -11,11 +11,12 @@ import dev.partita.backup.archive.Rows;
 import dev.partita.backup.disaster.RestoredSettings;
 import dev.partita.backup.job.EngineAccess;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.RunningParts;
 import dev.partita.backup.parts.DividedJob;
-import dev.partita.backup.parts.DivisibleJobType;
 import dev.partita.backup.parts.HashRange;
 import dev.partita.backup.parts.PartPlan;
 import dev.partita.backup.parts.PartReports;
@@ -34,6 +35,7 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.metadata.TimeToLive;
 import dev.partita.engine.operation.table.schema.CreateTableRequest;
+import dev.partita.engine.parts.PartContext;
 import dev.partita.engine.router.TableCounts;
 import dev.partita.engine.task.Ownership;
 import dev.partita.model.Item;
@@ -50,7 +52,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts and runs restores. The target stays CREATING until it is complete, or is deleted. */
-public final class Restores implements DivisibleJobType<RestoreJob, RestorePart> {
+public final class Restores implements JobType<RestoreJob> {
   private static final Logger LOGGER = LoggerFactory.getLogger(Restores.class);
   private static final int RUNNING_MAX = 50;
   private static final long CHECKPOINT_BYTES = 16 << 20;
@@ -199,12 +201,6 @@ public final class Restores implements DivisibleJobType<RestoreJob, RestorePart>
     LOGGER.info("Restored table {} with {} items", job.tableName(), items);
   }
 
-  @Internal
-  @Override
-  public Class<RestorePart> checkpointType() {
-    return RestorePart.class;
-  }
-
   private @Nullable TableDescriptor loading(RestoreJob job) {
     TableDescriptor table = engine.catalog().find(job.tableId());
     return table == null || table.status() == TableStatus.DELETING || table.derived().load() == null
@@ -261,7 +257,9 @@ public final class Restores implements DivisibleJobType<RestoreJob, RestorePart>
 
   @Internal
   @Override
-  public void runPart(RestoreJob job, RestorePart from, PartReports reports) throws IOException {
+  public void runPart(RestoreJob job, byte[] checkpoint, PartContext context) throws IOException {
+    RestorePart from = RecordJson.read(checkpoint, RestorePart.class);
+    PartReports reports = new PartReports(context);
     TableDescriptor table = loading(job);
     if (table == null) {
       throw new PermanentFailure("table " + job.tableName() + " was deleted");

@@ -9,9 +9,9 @@ import dev.partita.backup.archive.Bookmark;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Rows;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.RunningParts;
 import dev.partita.backup.parts.DividedJob;
-import dev.partita.backup.parts.DivisibleJobType;
 import dev.partita.backup.parts.HashRange;
 import dev.partita.backup.parts.PartPlan;
 import dev.partita.backup.parts.PartReports;
@@ -29,6 +29,7 @@ import dev.partita.backup.transfer.TransferOperation;
 import dev.partita.base.Internal;
 import dev.partita.base.arn.Arn;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.parts.PartContext;
 import dev.partita.engine.task.Ownership;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ErrorType;
@@ -46,8 +47,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The export operations and their jobs. */
-public final class Exports extends TransferJobs<ExportJob>
-    implements DivisibleJobType<ExportJob, ExportPart> {
+public final class Exports extends TransferJobs<ExportJob> {
   private static final Logger LOGGER = LoggerFactory.getLogger(Exports.class);
 
   private static final int RUNNING_MAX = 300;
@@ -231,12 +231,6 @@ public final class Exports extends TransferJobs<ExportJob>
 
   @Internal
   @Override
-  public Class<ExportPart> checkpointType() {
-    return ExportPart.class;
-  }
-
-  @Internal
-  @Override
   public @Nullable RunningParts divide(ExportJob stored, Ownership ownership) throws IOException {
     ExportJob job = stored.plan() == null ? withPlan(stored) : stored;
     PartPlan plan = job.plan();
@@ -291,7 +285,9 @@ public final class Exports extends TransferJobs<ExportJob>
 
   @Internal
   @Override
-  public void runPart(ExportJob job, ExportPart from, PartReports reports) throws IOException {
+  public void runPart(ExportJob job, byte[] checkpoint, PartContext context) throws IOException {
+    ExportPart from = RecordJson.read(checkpoint, ExportPart.class);
+    PartReports reports = new PartReports(context);
     ObjectStore store = open(job);
     TimeSlice slice = new TimeSlice(service, reports::isContended);
     ExportPeriod period = job.period();

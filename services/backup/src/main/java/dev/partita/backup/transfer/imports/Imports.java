@@ -4,10 +4,10 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.Records;
 import dev.partita.backup.job.RunningParts;
 import dev.partita.backup.parts.DividedJob;
-import dev.partita.backup.parts.DivisibleJobType;
 import dev.partita.backup.parts.PartPlan;
 import dev.partita.backup.parts.PartReports;
 import dev.partita.backup.transfer.Failure;
@@ -30,6 +30,7 @@ import dev.partita.engine.metadata.MetadataLeadership;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.metadata.TableLoad;
 import dev.partita.engine.operation.OperationErrors;
+import dev.partita.engine.parts.PartContext;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.task.Ownership;
 import dev.partita.model.api.AnswerMembers;
@@ -48,8 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The import operations and their jobs. */
-public final class Imports extends TransferJobs<ImportJob>
-    implements DivisibleJobType<ImportJob, ImportPart> {
+public final class Imports extends TransferJobs<ImportJob> {
   private static final Logger LOGGER = LoggerFactory.getLogger(Imports.class);
 
   private static final int RUNNING_MAX = 50;
@@ -279,12 +279,6 @@ public final class Imports extends TransferJobs<ImportJob>
 
   @Internal
   @Override
-  public Class<ImportPart> checkpointType() {
-    return ImportPart.class;
-  }
-
-  @Internal
-  @Override
   public @Nullable RunningParts divide(ImportJob job, Ownership ownership) throws IOException {
     TableDescriptor table = engine.catalog().find(job.state().tableId());
     if (table == null || table.derived().load() == null || job.progress().hasFinished()) {
@@ -332,7 +326,9 @@ public final class Imports extends TransferJobs<ImportJob>
 
   @Internal
   @Override
-  public void runPart(ImportJob job, ImportPart from, PartReports reports) throws IOException {
+  public void runPart(ImportJob job, byte[] checkpoint, PartContext context) throws IOException {
+    ImportPart from = RecordJson.read(checkpoint, ImportPart.class);
+    PartReports reports = new PartReports(context);
     TableDescriptor table = engine.catalog().find(job.state().tableId());
     if (table == null || table.derived().load() == null) {
       throw OperationErrors.tableNotFound(job.state().tableName());
