@@ -140,6 +140,18 @@ class ReplicaOrderTest {
     assertEquals(isOrdered ? 1 : 0, notifySnapshot(1, 1).getSnapshotIndex());
   }
 
+  /** The leader cannot continue from the snapshot's index, because it lacks that entry's term. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReplicaWhoseSnapshotEndsJustBeforeTheLeadersLogReportsItsPosition(boolean isOrdered)
+      throws IOException {
+    useOrder(isOrdered);
+    append(1, null, 1, configuration(1, 0), configuration(1, 1)).join();
+    division.getRaftLog().updateSnapshotIndex(0);
+
+    assertEquals(isOrdered ? 1 : 0, notifySnapshot(1, 1, 1).getSnapshotIndex());
+  }
+
   /** A deposed leader of an older release can send its successor's term. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
@@ -246,13 +258,18 @@ class ReplicaOrderTest {
 
   private InstallSnapshotReplyProto notifySnapshot(long term, long configurationIndex)
       throws IOException {
+    return notifySnapshot(term, configurationIndex, 0);
+  }
+
+  private InstallSnapshotReplyProto notifySnapshot(long term, long configurationIndex, long first)
+      throws IOException {
     return server.installSnapshot(
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(route())
             .setLeaderTerm(term)
             .setNotification(
                 NotificationProto.newBuilder()
-                    .setFirstAvailableTermIndex(TermIndex.valueOf(term, 0).toProto()))
+                    .setFirstAvailableTermIndex(TermIndex.valueOf(term, first).toProto()))
             .setLastRaftConfigurationLogEntryProto(configuration(0, configurationIndex))
             .build());
   }
