@@ -14,7 +14,7 @@ import dev.partita.base.Internal;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.task.Ownership;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -104,10 +104,7 @@ public final class DividedScan implements AutoCloseable {
     int tableId = feed.table().tableId();
     Stored stored = records(engine).find(key);
     if (stored == null) {
-      List<ScanPart.Position> all = new ArrayList<>();
-      for (HashRange range : ranges(feed, timeline)) {
-        all.add(new ScanPart.Position(range, scan.runPrefix(), List.of(), range.start(tableId)));
-      }
+      List<ScanPart.Position> all = ranges(feed, timeline).stream().map(this::beginning).toList();
       stored = new Stored(PartPlan.create(engine, all), 0);
       if (!records(engine).insert(key, stored)) {
         throw new IOException("another node has started the scan " + key);
@@ -144,10 +141,10 @@ public final class DividedScan implements AutoCloseable {
               key, present -> present.plan.equals(plan) ? new Stored(plan, rows(runs)) : present);
       return;
     }
+    if (runs.size() > BASE_RUNS_MAX) {
+      throw repeatSome(plan, positions, runs.size() - BASE_RUNS_MAX);
+    }
     try {
-      if (runs.size() > BASE_RUNS_MAX) {
-        throw new PermanentFailure("its parts were interrupted too often");
-      }
       writer.files().checkPresent(runs);
     } catch (PermanentFailure unusable) {
       throw startAgain(plan, unusable);
@@ -156,6 +153,34 @@ public final class DividedScan implements AutoCloseable {
     // Changes only an open archive: a worker deletes its run from any other that does not name it.
     writer.append(List.of(), manifest -> manifest.with(manifest.timeline().with(base)));
     forget(plan);
+  }
+
+  /** A part that is scanned again has one run. Those that save runs most cheaply go first. */
+  private IOException repeatSome(PartPlan plan, List<ScanPart.Position> positions, int excess)
+      throws IOException {
+    // Fails if the next owner has continued the scan.
+    writer.record(UnaryOperator.identity());
+    List<ScanPart.Position> cheapest =
+        positions.stream()
+            .filter(each -> each.runs().size() > 1)
+            .sorted(
+                Comparator.comparingLong(
+                    each -> Run.totalBytes(each.runs()) / (each.runs().size() - 1)))
+            .toList();
+    int repeated = 0;
+    for (int saved = 0; saved < excess; repeated++) {
+      ScanPart.Position part = cheapest.get(repeated);
+      plan.restart(engine, positions.indexOf(part), beginning(part.range()));
+      saved += part.runs().size() - 1;
+    }
+    return new IOException(
+        "repeating %d parts of the scan %s: they were interrupted too often"
+            .formatted(repeated, key));
+  }
+
+  private ScanPart.Position beginning(HashRange range) {
+    return new ScanPart.Position(
+        range, scan.runPrefix(), List.of(), range.start(feed.table().tableId()));
   }
 
   private IOException startAgain(PartPlan plan, PermanentFailure reason) throws IOException {

@@ -97,6 +97,12 @@ public record PartPlan(String id, int parts, long expiresSecond) {
             });
   }
 
+  /** Makes a finished part unfinished. It runs again when the job is next started. */
+  public void restart(EngineAccess engine, int number, Checkpoint from) throws IOException {
+    Stored next = Stored.of(encode(from, /* finished= */ false));
+    records(engine).update(Integer.toString(number), present -> present.finished ? next : present);
+  }
+
   /** Deletes the parts. Call it once no record names the plan. */
   public void delete(EngineAccess engine) throws IOException {
     for (int number = 0; number < parts; number++) {

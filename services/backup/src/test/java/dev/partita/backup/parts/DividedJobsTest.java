@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.backup.archive.Run;
+import dev.partita.backup.archiver.ScanPart;
+import dev.partita.backup.job.EngineAccess;
+import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.Formats;
 import dev.partita.engine.group.GroupCommand;
@@ -16,8 +20,13 @@ import dev.partita.engine.group.TransactionItem;
 import dev.partita.engine.item.ItemKeys;
 import dev.partita.engine.metadata.PartitionPlacement;
 import dev.partita.engine.metadata.TableDescriptor;
+import dev.partita.engine.parts.Part;
 import dev.partita.model.Item;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
@@ -213,6 +222,51 @@ class DividedJobsTest {
     archive();
     assertEquals(0, cluster.service().gaps().sum());
     assertTrue(files.get() >= 4 * NODES);
+  }
+
+  record StoredScan(PartPlan plan, long items) {}
+
+  /** Empty runs stand for those that interrupted attempts have added. */
+  @Test
+  void aScanWithTooManyRunsRepeatsOnlySomeParts() throws Exception {
+    AtomicInteger files = new AtomicInteger();
+    AtomicInteger filesMax = new AtomicInteger(2 * NODES - 1);
+    cluster.hook =
+        (method, key, _) -> {
+          if (method.equals("PUT")
+              && key.startsWith("data/")
+              && files.incrementAndGet() > filesMax.get()) {
+            throw new IOException("the store is down");
+          }
+        };
+    jobs.setRecovery(true);
+    await(() -> !cluster.records(PartHost.SCAN).isEmpty());
+    byte[] record = cluster.records(PartHost.SCAN).getFirst().getBytes(StandardCharsets.UTF_8);
+    PartPlan plan = RecordJson.read(record, StoredScan.class).plan();
+    EngineAccess engine = cluster.service().engine();
+    await(() -> {
+      cluster.node.clock.advance(Duration.ofMillis(100));
+      return plan.load(engine).stream().filter(Part::finished).count() == 2 * NODES - 1;
+    });
+    List<Part> parts = plan.load(engine);
+    for (int number = 0; number < parts.size(); number++) {
+      Part part = parts.get(number);
+      if (part.finished()) {
+        ScanPart.Position at = RecordJson.read(part.checkpoint().array(), ScanPart.Position.class);
+        List<Run> runs = new ArrayList<>(at.runs());
+        runs.addAll(Collections.nCopies(100, new Run("empty", 0, 0, 0, 0, 0)));
+        ScanPart.Position padded = new ScanPart.Position(at.range(), at.prefix(), runs, null);
+        plan.store(engine, number, part, PartPlan.encode(padded, /* finished= */ true));
+      }
+    }
+    IntStream.rangeClosed(1, NODES).forEach(cluster::depose);
+    cluster.archive.requests.clear();
+    filesMax.set(Integer.MAX_VALUE);
+    jobs.checkArchive();
+    assertEquals(2 * NODES + 900, jobs.timeline().bases().getFirst().parts().size());
+    long uploads =
+        cluster.archive.requests.stream().filter(each -> each.startsWith("PUT data/")).count();
+    assertTrue(uploads < 2 * NODES, uploads + " uploads");
   }
 
   @Test
