@@ -6,6 +6,7 @@ import dev.partita.backup.job.Records;
 import dev.partita.base.Internal;
 import java.io.IOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Numbered records of one job, for state that grows with the number of its files. */
 public final class JobParts<T> {
@@ -30,6 +31,17 @@ public final class JobParts<T> {
   @Internal
   public boolean contains(int number) throws IOException {
     return records.find(Integer.toString(number)) != null;
+  }
+
+  @Internal
+  public @Nullable T find(int number) throws IOException {
+    return records.find(Integer.toString(number));
+  }
+
+  /** False if the part exists. */
+  @Internal
+  public boolean insert(int number, T part) throws IOException {
+    return records.insert(Integer.toString(number), part);
   }
 
   public T get(int number) throws IOException {

@@ -5,16 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Timeline;
 import dev.partita.backup.archiver.DividedScan;
+import dev.partita.backup.job.Records;
+import dev.partita.backup.transfer.JobParts;
+import dev.partita.backup.transfer.JobState;
+import dev.partita.backup.transfer.TransferJob;
+import dev.partita.backup.transfer.exports.Exports;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.parts.PartChannel;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -205,6 +213,36 @@ class InterruptedJobsTest {
               > uploads.size());
       jobs.checkExport();
     }
+  }
+
+  /** The stored end stands for an attempt on a node whose zlib compresses differently. */
+  @ParameterizedTest
+  @EnumSource(names = {"WORKER", "UPGRADE"})
+  void allAttemptsEndAFileAtTheSameRow(Fault fault) throws Exception {
+    start(fault, 5);
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    JobState[] job = new JobState[1];
+    String kind = fault == Fault.UPGRADE ? "export-ends" : "export-ends/0";
+    List<Integer> endsAtUpload = new CopyOnWriteArrayList<>();
+    cluster.hook =
+        (method, key, bytes) -> {
+          if (method.equals("PUT") && key.endsWith("_started")) {
+            BackupService service = cluster.service();
+            Records<? extends TransferJob> exports = service.records(new Exports(service));
+            job[0] = exports.list(_ -> true).getFirst().state();
+            new JobParts<>(service, job[0], kind, Long.class).put(0, 1L);
+          } else if (method.equals("PUT") && key.endsWith(".gz") && bytes > 1 << 20) {
+            endsAtUpload.add(cluster.records(kind + "/" + job[0].id()).size());
+          }
+        };
+    jobs.startExport("");
+    jobs.checkExport();
+    String manifest = BulkJobs.member(jobs.describe(), "ExportManifest");
+    byte[] lines = cluster.lake.objects.get(manifest.replace("summary", "files"));
+    assertEquals("1", BulkJobs.member(new String(lines, StandardCharsets.UTF_8), "itemCount"));
+    assertEquals(List.of(2), endsAtUpload);
+    await(() -> cluster.records(kind + "/" + job[0].id()).isEmpty());
   }
 
   /** Parts would not replace that file, so a reader of the data folder would get items twice. */

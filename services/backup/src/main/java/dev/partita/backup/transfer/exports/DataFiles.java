@@ -71,11 +71,19 @@ final class DataFiles implements AutoCloseable {
     return (needsFile && files == 0) || next != null;
   }
 
-  Encoded next() throws IOException {
+  /**
+   * Makes the next file.
+   *
+   * @param endRows the count of rows at which it ends; null to end it by its size
+   */
+  Encoded next(@Nullable Long endRows) throws IOException {
     file.start();
     files++;
     long start = bytes;
-    while (next != null && file.size() < FILE_BYTES && bytes - start < FILE_INPUT_BYTES) {
+    while (next != null
+        && (endRows == null
+            ? file.size() < FILE_BYTES && bytes - start < FILE_INPUT_BYTES
+            : rows < endRows)) {
       write(next);
       last = next;
       next = source.next();

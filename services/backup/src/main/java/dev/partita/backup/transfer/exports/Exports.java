@@ -38,7 +38,9 @@ import dev.partita.model.api.RequestContext;
 import dev.partita.model.api.TableStatus;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -207,7 +209,7 @@ public final class Exports extends TransferJobs<ExportJob> {
         if (slice.isOver()) {
           return;
         }
-        DataFiles.Encoded file = files.next();
+        DataFiles.Encoded file = nextFile(job, "", job.progress(), files);
         upload(job, "", job.progress(), store, file);
         job = checkpoint(job, file.progress());
         Row last = file.last();
@@ -309,7 +311,7 @@ public final class Exports extends TransferJobs<ExportJob> {
         if (slice.isOver()) {
           return;
         }
-        DataFiles.Encoded file = files.next();
+        DataFiles.Encoded file = nextFile(job, name(part), part.progress(), files);
         upload(job, name(part), part.progress(), store, file);
         Row last = file.last();
         part =
@@ -346,6 +348,30 @@ public final class Exports extends TransferJobs<ExportJob> {
       }
       throw rejected;
     }
+  }
+
+  /**
+   * The first attempt to make a file stores where it ends. Compressed sizes depend on the node's
+   * zlib, so a late upload could otherwise replace the file by one with other rows.
+   */
+  private DataFiles.Encoded nextFile(
+      ExportJob job, String part, ExportJob.Progress before, DataFiles files) throws IOException {
+    JobParts<Long> ends = ends(job, part);
+    Long stored = ends.find(before.files());
+    DataFiles.Encoded file = files.next(stored);
+    if (stored == null) {
+      boolean isFirst = ends.insert(before.files(), file.progress().rows());
+      // The end of a job deletes these records.
+      ExportJob present = service.records(this).find(job.id());
+      if (!isFirst || present == null || present.state().hasEnded()) {
+        throw new IOException("another node has continued job " + job.id());
+      }
+    }
+    return file;
+  }
+
+  private JobParts<Long> ends(ExportJob job, String part) {
+    return new JobParts<>(service, job.state(), "export-ends" + part, Long.class);
   }
 
   private void upload(
@@ -389,13 +415,21 @@ public final class Exports extends TransferJobs<ExportJob> {
 
   /** The files that the stored checkpoints cover. */
   private List<ExportLayout.Files> files(ExportJob job) throws IOException {
+    return fileCounts(job).entrySet().stream()
+        .map(part -> new ExportLayout.Files(lines(job, part.getKey()), part.getValue()))
+        .toList();
+  }
+
+  /** By the name of each part, in their order. */
+  private Map<String, Integer> fileCounts(ExportJob job) throws IOException {
     PartPlan plan = job.plan();
     if (plan == null) {
-      return List.of(new ExportLayout.Files(lines(job, ""), job.progress().files()));
+      return Map.of("", job.progress().files());
     }
-    return plan.checkpoints(engine, ExportPart.class).stream()
-        .map(part -> new ExportLayout.Files(lines(job, name(part)), part.progress().files()))
-        .toList();
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    plan.checkpoints(engine, ExportPart.class)
+        .forEach(part -> counts.put(name(part), part.progress().files()));
+    return counts;
   }
 
   @Override
@@ -406,8 +440,9 @@ public final class Exports extends TransferJobs<ExportJob> {
   private void end(ExportJob job, long millis, @Nullable Failure failure) throws IOException {
     update(
         job, present -> present.with(present.state().ended(millis, failure), present.progress()));
-    for (ExportLayout.Files part : files(job)) {
-      part.records().delete(part.count());
+    for (Map.Entry<String, Integer> part : fileCounts(job).entrySet()) {
+      lines(job, part.getKey()).delete(part.getValue());
+      ends(job, part.getKey()).delete(part.getValue() + 1);
     }
     undivided(job).delete(1);
     PartPlan plan = job.plan();

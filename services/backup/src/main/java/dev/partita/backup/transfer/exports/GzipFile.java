@@ -26,7 +26,7 @@ final class GzipFile extends OutputStream {
   private static final int CHUNK_BYTES = 240 << 10;
   private static final int THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
 
-  /** Equal on all nodes, so that two leaders of an export end a file at the same line. */
+  /** Equal on all nodes, so that overlapping attempts of older ones end a file at the same line. */
   private static final int QUEUED_CHUNKS_MAX = 6;
 
   private final ExecutorService compressors =
