@@ -19,8 +19,10 @@ import dev.partita.model.api.ApiException;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +65,11 @@ public final class ScanPart implements Task {
   private @Nullable TableFeed feed;
   private byte @Nullable [] next;
 
+  /** Its run as last reported. No checkpoint can name any other file of it. */
+  private List<Run> reported = List.of();
+
+  private boolean isInSlice;
+
   public ScanPart(
       EngineAccess engine, Archives archives, String id, Position from, PartReports reports) {
     this.engine = engine;
@@ -89,8 +96,11 @@ public final class ScanPart implements Task {
     }
     List<Run> runs = new ArrayList<>(startsAgain ? List.of() : from.runs);
     try (HeapBudget.Share heap = archives.heap().reserveForMaintenance()) {
+      isInSlice = true;
       next = BaseScan.slice(feed, next, from.range, run, heap);
-      runs.add(run.flush());
+      reported = List.of(run.flush());
+      isInSlice = false;
+      runs.addAll(reported);
     }
     runs.removeIf(each -> each.rows() == 0);
     reports.report(new Position(from.range, from.prefix, runs, next), next == null);
@@ -101,20 +111,32 @@ public final class ScanPart implements Task {
     return Task.DONE;
   }
 
-  /** Deletes its run if the archive has ended: the owner's listing misses files that come late. */
+  /**
+   * Deletes the files of a failed slice, which sweeps spare until the base is complete. Deletes its
+   * whole run if the archive has ended: the owner's listing misses files that come late.
+   */
   @Override
   public void end() {
     try {
+      if (isInSlice) {
+        Set<String> unused = new HashSet<>(listRun());
+        files.keys(reported).forEach(unused::remove);
+        files.delete(unused);
+      }
       Manifest manifest = archives.own(files.id());
       if (manifest == null
           || (manifest.state() != Manifest.State.OPEN
               && manifest.timeline().runs().stream()
                   .noneMatch(each -> each.id().equals(run.id())))) {
-        files.delete(ArchiveFiles.list(files.store(), files.dataPrefix(run.id() + "/")));
+        files.delete(listRun());
       }
     } catch (IOException | ApiException failed) {
       LOGGER.warn(
           "Failed to look for unused files of archive {}: {}", files.id(), failed.toString());
     }
+  }
+
+  private List<String> listRun() throws IOException {
+    return ArchiveFiles.list(files.store(), files.dataPrefix(run.id() + "/"));
   }
 }

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +126,35 @@ class InterruptedJobsTest {
     await(() -> jobs.timeline().isRestorable());
     assertResumed(fault, 16 << 20);
     released.complete(null);
+    jobs.checkArchive();
+  }
+
+  /** The store fails within the second slice of the first attempt, and of all later ones. */
+  @Test
+  void aFailedScanAttemptDeletesTheFilesAfterItsCheckpoint() throws Exception {
+    start(Fault.WORKER, 100);
+    Set<String> unreported = ConcurrentHashMap.newKeySet();
+    AtomicInteger failures = new AtomicInteger();
+    cluster.hook =
+        (method, key, bytes) -> {
+          if (method.equals("PUT") && key.startsWith("data/") && bytes > 1 << 20) {
+            if (key.endsWith(failures.get() == 0 ? "/8" : "/0")) {
+              unreported.add(key);
+            } else if (key.endsWith("/9") || failures.get() > 0) {
+              failures.incrementAndGet();
+              throw new IOException("the store is full");
+            }
+          }
+        };
+    jobs.setRecovery(true);
+    await(() -> failures.get() >= 2);
+    List<String> left = List.copyOf(unreported);
+    await(() -> left.stream().noneMatch(cluster.archive.objects::containsKey));
+    cluster.traffic.set(0, 0);
+    cluster.traffic.set(1, 0);
+    cluster.hook = (_, _, _) -> {};
+    await(() -> jobs.timeline().isRestorable());
+    assertResumed(Fault.WORKER, 16 << 20);
     jobs.checkArchive();
   }
 
