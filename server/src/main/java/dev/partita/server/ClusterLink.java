@@ -252,6 +252,7 @@ final class ClusterLink {
             basics.scheduler());
     entry.know(catalog);
     balancer = started;
+    groups.changes().measureDisksWith(started::measureDisks);
     LocalReplicas replicas = Objects.requireNonNull(groups.replicas());
     transfer =
         new LeaderTransfer(

@@ -257,8 +257,9 @@ final class GroupSizes {
         .filter(host -> host.hasSpace && (dimension == BYTES || host.hasIdleWriter()))
         .filter(host -> draft.layout().hasRoom(host.id))
         .min(
-            Comparator.comparingDouble(
-                host -> (host.bins(LOAD).size() + 1) / Math.min(1, 2 * host.share(BYTES))))
+            Comparator.comparing((Host host) -> draft.layout().isNearlyFull(host.id))
+                .thenComparingDouble(
+                    host -> (host.bins(LOAD).size() + 1) / Math.min(1, 2 * host.share(BYTES))))
         .map(draft::possibleGroup)
         .orElse(null);
   }

@@ -28,12 +28,18 @@ public final class Layout {
 
   private static final int METADATA_VOTERS_MAX = 5;
 
+  /** The largest partition. A new group is useless on a disk that cannot take one. */
+  private static final long GROWTH_BYTES_MAX = 10L << 30;
+
   private final Membership membership;
   private final DiskUse disks;
   private final Map<Integer, Placement> placements;
   private final Map<NodeId, Holder> holders = new HashMap<>();
 
   private final DiskShares shares;
+
+  /** A disk with less room is nearly full. Small amounts of data need less. */
+  private final long growthBytes;
 
   /** The nodes that can take replicas, those with few for their share first. */
   private final NavigableSet<Holder> byReplicas =
@@ -135,6 +141,9 @@ public final class Layout {
   public Layout(Membership membership, Collection<NodeId> available, DiskUse disks) {
     this.membership = membership;
     this.disks = disks;
+    long largest = disks.groupBytes().values().stream().mapToLong(one -> one).max().orElse(0);
+    this.growthBytes =
+        membership.format() < DiskShares.FORMAT ? 0 : Math.min(GROWTH_BYTES_MAX, largest);
     this.placements = new HashMap<>(membership.placements());
     Set<NodeId> taking = new HashSet<>(available);
     this.shares =
@@ -256,7 +265,14 @@ public final class Layout {
     return !placement(group).nodes().contains(to)
         && (group == 0 || target.hasRoomFor(1))
         && keepsZones(group, from, target.node.zone())
-        && target.fits(disks.bytes(group), Fill.SPREAD);
+        && target.fits(disks.bytes(group), Fill.SPREAD)
+        && (group == 0 || !isNearlyFull(to) || isNearlyFull(from));
+  }
+
+  /** Whether a new group could hardly grow on a node's disk. */
+  @Internal
+  public boolean isNearlyFull(NodeId node) {
+    return roomBytes(node, Fill.NEEDED) < growthBytes;
   }
 
   /** Whether a node's disk has space for {@code bytes} more. */
@@ -414,6 +430,7 @@ public final class Layout {
               .filter(holder -> holder.hasRoomFor(1) && !nodes.contains(holder.id()))
               .min(
                   Comparator.comparingInt((Holder holder) -> share(nodes, null, holder.node.zone()))
+                      .thenComparing(holder -> isNearlyFull(holder.id()))
                       .thenComparingDouble(Holder::dataCrowding)
                       .thenComparing(Holder::id))
               .orElse(null);

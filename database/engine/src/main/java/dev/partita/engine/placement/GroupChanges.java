@@ -1,10 +1,13 @@
 package dev.partita.engine.placement;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Membership;
@@ -27,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +63,9 @@ public final class GroupChanges {
   /** The groups that this node is founding. */
   private final Set<Integer> founding = ConcurrentHashMap.newKeySet();
 
+  private volatile Supplier<CompletableFuture<DiskUse>> disks =
+      () -> CompletableFuture.completedFuture(DiskUse.NONE);
+
   /** {@link #start} begins the background work. */
   public GroupChanges(
       NodeId here, TableCatalog catalog, GroupHosts hosts, Scheduler scheduler, Clock clock) {
@@ -81,6 +88,12 @@ public final class GroupChanges {
     this.clock = clock;
   }
 
+  /** From now on, new groups avoid nearly full disks. {@code measurement} ends within seconds. */
+  @Internal
+  public void measureDisksWith(Supplier<CompletableFuture<DiskUse>> measurement) {
+    disks = measurement;
+  }
+
   /**
    * Adds an empty group. Completes when it is ready, usually within two seconds.
    *
@@ -95,9 +108,10 @@ public final class GroupChanges {
     CompletableFuture<ReplicationGroupId> added = new CompletableFuture<>();
     var _ =
         survey(members(catalog.membership()))
-            .thenCompose(capacities ->
+            .thenCombine(measureDisks(), Reports::new)
+            .thenCompose(reports ->
                 change(latest -> {
-                  NewGroup group = plan(latest, capacities, preferredLeader);
+                  NewGroup group = plan(latest, reports, preferredLeader);
                   planned.set(group);
                   founding.add(group.id);
                   return group.addTo(latest);
@@ -114,6 +128,14 @@ public final class GroupChanges {
     return added;
   }
 
+  private record Reports(Map<NodeId, Capacity> capacities, DiskUse disks) {}
+
+  private CompletableFuture<DiskUse> measureDisks() {
+    return catalog.format() < DiskShares.FORMAT
+        ? CompletableFuture.completedFuture(DiskUse.NONE)
+        : disks.get();
+  }
+
   private record NewGroup(int id, List<ClusterNode> voters) {
     static final NewGroup NONE = new NewGroup(0, List.of());
 
@@ -127,8 +149,8 @@ public final class GroupChanges {
     }
   }
 
-  private NewGroup plan(
-      Membership latest, Map<NodeId, Capacity> capacities, @Nullable NodeId preferredLeader) {
+  private NewGroup plan(Membership latest, Reports reports, @Nullable NodeId preferredLeader) {
+    Map<NodeId, Capacity> capacities = reports.capacities;
     // After a forced recovery, nodes may have groups that the catalog has forgotten.
     int onDisks = capacities.values().stream().mapToInt(Capacity::lastGroup).max().orElse(0);
     int last = Math.max(latest.lastGroup(catalog.groupCount()), onDisks);
@@ -136,8 +158,8 @@ public final class GroupChanges {
       throw new GroupChangeException("all " + ID_MAX + " group ids are used up");
     }
     if (!latest.nodes().isEmpty()) {
-      return new NewGroup(
-          last + 1, new VoterChoice(latest, capacities, hasFullDisk).choose(preferredLeader));
+      VoterChoice choice = new VoterChoice(latest, capacities, hasFullDisk, reports.disks);
+      return new NewGroup(last + 1, choice.choose(preferredLeader));
     }
     if (preferredLeader != null && !preferredLeader.equals(here)) {
       throw new GroupChangeException("there is no node " + preferredLeader);

@@ -3,6 +3,8 @@ package dev.partita.engine.placement;
 import dev.partita.base.NodeId;
 import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.DiskShares;
+import dev.partita.engine.membership.DiskUse;
+import dev.partita.engine.membership.Layout;
 import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.Zones;
 import dev.partita.engine.placement.GroupHosts.Capacity;
@@ -15,13 +17,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the nodes that found a group: in different zones first, then those with few replicas for
- * their disks.
+ * Chooses the nodes that found a group: in different zones first, then those whose disks are not
+ * nearly full, then those with few replicas for their disks.
  */
 final class VoterChoice {
   private static final int VOTERS = 3;
 
   private final Membership membership;
+  private final Layout layout;
   private final Map<NodeId, Capacity> capacities;
   private final Predicate<ClusterNode> hasFullDisk;
   private final Map<NodeId, Integer> replicas = new HashMap<>();
@@ -29,7 +32,11 @@ final class VoterChoice {
 
   /** {@code capacities} are those of the nodes that responded. */
   VoterChoice(
-      Membership membership, Map<NodeId, Capacity> capacities, Predicate<ClusterNode> hasFullDisk) {
+      Membership membership,
+      Map<NodeId, Capacity> capacities,
+      Predicate<ClusterNode> hasFullDisk,
+      DiskUse disks) {
+    this.layout = new Layout(membership, List.of(), disks);
     this.hasFullDisk = hasFullDisk;
     this.membership = membership;
     this.capacities = capacities;
@@ -73,6 +80,7 @@ final class VoterChoice {
               .filter(node -> !chosen.contains(node) && objection(node) == null)
               .min(
                   Comparator.comparing((ClusterNode node) -> sharesZone(node, chosen))
+                      .thenComparing(node -> layout.isNearlyFull(node.id()))
                       .thenComparingDouble(node ->
                           DiskShares.crowding(
                               replicas.getOrDefault(node.id(), 0), shares.of(node.id()))))

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.Step.Kind;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,25 @@ class GroupSizesTest {
     cluster.put(2, 500_000_000, 0, 0);
     cluster.grow(1.015);
     cluster.settle(20, "no room");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES, cluster::toString);
+  }
+
+  /** Other files fill the disk of a node after the sizes were found to be equal. */
+  @ParameterizedTest
+  @CsvSource({"4, 1", "6, 3"})
+  void newGroupsAvoidANearlyFullDisk(int nodes, int zones) {
+    ModelCluster cluster = filled(nodes, zones, 500, 6, 7, 8 * GB);
+    NodeId full = new NodeId("n0000");
+    cluster.diskBytes = _ -> 4_000 * GB;
+    cluster.settle(20, "equal disks");
+    long used = Objects.requireNonNull(cluster.disks().disks().get(full)).usedBytes();
+    cluster.otherFileBytes = node -> node.equals(full) ? 4_000 * GB - used - GB : 0;
+    for (int group : cluster.groups()) {
+      for (int partition = 0; partition < 20 && !cluster.nodes(group).contains(full); partition++) {
+        cluster.put(group, 8 * GB, 0, 0);
+      }
+    }
+    cluster.settle(200, "one full disk");
     assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES, cluster::toString);
   }
 

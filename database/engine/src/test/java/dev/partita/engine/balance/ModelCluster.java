@@ -63,6 +63,9 @@ final class ModelCluster {
   /** The size of each node's disk; null if nodes do not report it. */
   @Nullable ToLongFunction<NodeId> diskBytes;
 
+  /** What other files take of it. */
+  ToLongFunction<NodeId> otherFileBytes = _ -> 0;
+
   private final int initialGroups;
   private final Persistence persistence;
   private final Map<Integer, List<PartitionLoad>> groups = new TreeMap<>();
@@ -276,7 +279,7 @@ final class ModelCluster {
     held.forEach((node, own) -> {
       long used = own.stream().mapToLong(sizes::get).sum();
       long size = diskBytes.applyAsLong(node);
-      disks.put(node, new DiskUse.Disk(size, used, own, size));
+      disks.put(node, new DiskUse.Disk(size - otherFileBytes.applyAsLong(node), used, own, size));
     });
     return new DiskUse(disks, sizes, Set.copyOf(down));
   }
@@ -328,7 +331,7 @@ final class ModelCluster {
 
   private void carryOut(List<Step> steps) {
     Set<Integer> used = new HashSet<>();
-    Layout layout = new Layout(membership, running());
+    Layout layout = new Layout(membership, running(), disks());
     Map<Integer, GroupStatus> statuses = new HashMap<>(membership.statuses());
     int last = membership.lastGroup(initialGroups);
     for (Step step : steps) {

@@ -13,6 +13,8 @@ import dev.partita.engine.cluster.PeerMessage;
 import dev.partita.engine.fake.FaultyNetwork;
 import dev.partita.engine.group.ReplicationGroupId;
 import dev.partita.engine.membership.ClusterNode;
+import dev.partita.engine.membership.DiskShares;
+import dev.partita.engine.membership.DiskUse;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.GroupStatus.State;
 import dev.partita.engine.membership.Membership;
@@ -380,5 +382,24 @@ class GroupChangesTest {
     pass(2);
     assertEquals(500, replies.stream().filter(Transport.Reply.Answer.class::isInstance).count());
     assertEquals(List.of(), hosts.foundings);
+  }
+
+  /** Restores and imports add their groups without naming a leader. */
+  @Test
+  void aNearlyFullDiskGetsNoNewGroupWhileItsZoneHasAnotherNode() throws Exception {
+    catalog.useFormat(DiskShares.FORMAT);
+    Map<NodeId, DiskUse.Disk> disks = new HashMap<>();
+    for (NodeId id : NODES) {
+      long size = (id.equals(D) ? 65L : 1_000L) << 30;
+      disks.put(id, new DiskUse.Disk(size, 60L << 30, Set.of(1, 2), 1_000L << 30));
+    }
+    DiskUse use = new DiskUse(disks, Map.of(1, 60L << 30, 2, 60L << 30), Set.of());
+    changes.measureDisksWith(() -> CompletableFuture.completedFuture(use));
+    for (int added = 0; added < 4; added++) {
+      int group = done(changes.add(null)).value();
+      assertFalse(placement(group).contains(D));
+      Membership next = PlacementPlan.next(catalog.membership(), 2, List.of(), Set.of(), use);
+      assertFalse(Objects.requireNonNull(next.placements().get(group)).nodes().contains(D));
+    }
   }
 }
