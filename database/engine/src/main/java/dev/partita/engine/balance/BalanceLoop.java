@@ -200,12 +200,12 @@ final class BalanceLoop {
     Set<Integer> next = new HashSet<>(view.busyGroups());
     next.addAll(runner.start(steps, taken));
     changed = next;
-    status = withOmission(withSizes(judge(load, steps), view), taken);
+    status = withOmission(withSizes(judge(load, steps), persistence.oversize(), view), taken);
   }
 
   /** Names the groups that stay too large, although nothing is being done about them. */
-  private BalanceStatus withSizes(BalanceStatus status, ClusterView view) {
-    String oversize = persistence.oversize();
+  private static BalanceStatus withSizes(
+      BalanceStatus status, @Nullable String oversize, ClusterView view) {
     boolean isBalanced = status.state() == State.BALANCED;
     if (oversize != null && (isBalanced || status.state() == State.WAITING)) {
       return new BalanceStatus(
@@ -268,13 +268,15 @@ final class BalanceLoop {
     if (problem != null) {
       return new Proposal(problem, List.of());
     }
-    ClusterLoad load =
-        new ClusterView(taken, catalog, changes.moves(), backoffs).load(changed, isGroupCountSet);
+    ClusterView view = new ClusterView(taken, catalog, changes.moves(), backoffs);
+    ClusterLoad load = view.load(changed, isGroupCountSet);
     List<Step> steps = persistence.preview(load);
     if (!steps.isEmpty()) {
       return new Proposal(null, steps);
     }
-    BalanceStatus idle = withOmission(Objects.requireNonNullElse(obstacle(load), BALANCED), taken);
-    return new Proposal(idle.equals(BALANCED) ? null : idle.detail(), steps);
+    BalanceStatus unsized = Objects.requireNonNullElse(obstacle(load), BALANCED);
+    String oversize = new Planner(load, settings).oversize();
+    BalanceStatus idle = withOmission(withSizes(unsized, oversize, view), taken);
+    return new Proposal(idle.state() == State.BALANCED ? null : idle.detail(), steps);
   }
 }

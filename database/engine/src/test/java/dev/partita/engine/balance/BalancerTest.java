@@ -117,6 +117,9 @@ class BalancerTest {
                     .formatted(first(cluster))
                 + " cannot be split"),
         cluster.balancer.status());
+    assertEquals(
+        new Proposal(cluster.balancer.status().detail(), List.of()),
+        cluster.balancer.dryRun().join());
     assertEquals(List.of(), cluster.requests);
   }
 
