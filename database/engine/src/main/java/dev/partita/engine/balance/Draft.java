@@ -86,7 +86,8 @@ final class Draft {
     this.settings = settings;
     this.membership = cluster.membership();
     this.aimBytes = GroupAim.bytes(membership);
-    this.groupsMax = GroupAim.groupsMax(membership);
+    this.groupsMax =
+        membership.format() < GroupAim.FORMAT ? Integer.MAX_VALUE : GroupAim.groupsMax(membership);
     this.disks = cluster.disks();
     this.initialGroups = cluster.initialGroups();
     this.outlook = cluster.outlook();

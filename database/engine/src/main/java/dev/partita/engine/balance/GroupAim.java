@@ -62,8 +62,11 @@ final class GroupAim {
     int groups = Integer.MAX_VALUE;
     for (int place = 0; place < domains.size(); place++) {
       Domain domain = domains.get(place);
-      // The only node of one of three zones has no substitute within the zone rule.
-      int lost = domains.size() == VOTERS && domain.slots == domain.most ? 0 : domain.most;
+      // Each of three zones counts for at least its largest node, as it would without the others.
+      int lost =
+          domains.size() == VOTERS
+              ? Math.min(domain.most, domain.slots - domain.most)
+              : domain.most;
       int[] largest = new int[VOTERS];
       Arrays.setAll(largest, rank -> domains.get(rank).slots);
       if (place < VOTERS) {

@@ -67,6 +67,23 @@ class GroupSizesTest {
   }
 
   @Test
+  void aSmallNodeThatJoinsAZoneDoesNotLowerTheLimit() {
+    ModelCluster cluster = filled(3, 3, 100, 3, 100, 8 * GB);
+    cluster.join(1, 3, 8);
+    assertEquals(100, GroupAim.groupsMax(cluster.membership));
+    cluster.settle(300, "a small node");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES, cluster::toString);
+  }
+
+  @Test
+  void noRoomIsKeptForARepairBeforeTheUpgradeIsFinalized() {
+    ModelCluster cluster = filled(6, 3, 8, 8, 70, 8 * GB);
+    cluster.membership = cluster.membership.writing(GroupAim.FORMAT - 1);
+    cluster.settle(300, "mixed versions");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.OLDER_BYTES, cluster::toString);
+  }
+
+  @Test
   void aPartitionThatCannotBeSplitGetsAGroupOfItsOwn() {
     ModelCluster cluster = filled(3, 3, 500, 1, 6, 8 * GB);
     cluster.putIndivisible(1, 100 * GB);
