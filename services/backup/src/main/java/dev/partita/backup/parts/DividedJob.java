@@ -28,6 +28,9 @@ public final class DividedJob<C extends Checkpoint> implements RunningParts {
 
   /** Sums up the parts in the job's own record. */
   public interface Listener<C> {
+    /** Stores what must not lag behind the checkpoints, whose effects are already durable. */
+    default void beforeStore() throws IOException {}
+
     /** Receives the stored checkpoints, in the order of the plan. */
     void stored(List<C> checkpoints, boolean finished) throws IOException;
   }
@@ -104,6 +107,7 @@ public final class DividedJob<C extends Checkpoint> implements RunningParts {
   }
 
   private void store(List<Part> latest, boolean finished) throws IOException {
+    job.listener.beforeStore();
     for (int number = 0; number < latest.size(); number++) {
       if (!latest.get(number).equals(stored.get(number))) {
         job.plan.store(engine, number, stored.get(number), latest.get(number));

@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -146,6 +147,27 @@ class DividedJobsTest {
     jobs.checkImport(120, bytes);
     assertEvenTraffic();
     assertEvenCopy();
+  }
+
+  /** Otherwise, a loss of items after a crash between the two writes would go unnoticed. */
+  @Test
+  void anImportStoresItsItemCountBeforeItsCheckpoints() throws Exception {
+    long bytes = jobs.writeInput(120);
+    List<Long> counts = new CopyOnWriteArrayList<>();
+    cluster.beforeRecord =
+        (kind, content) -> {
+          if (kind.startsWith("part/") && content.contains("\"finished\":true")) {
+            String job = cluster.records("import").getFirst();
+            counts.add(Long.parseLong(BulkJobs.member(job, "tableItems")));
+          }
+        };
+    jobs.startImport();
+    jobs.checkImport(120, bytes);
+    assertEquals(NODES, counts.size());
+    for (int finished = 1; finished <= NODES; finished++) {
+      // Each part has about 200 items.
+      assertTrue(counts.get(finished - 1) >= 150L * finished, counts::toString);
+    }
   }
 
   @Test

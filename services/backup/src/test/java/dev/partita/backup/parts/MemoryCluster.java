@@ -37,6 +37,7 @@ import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.router.ServerIdentity;
 import dev.partita.engine.system.SystemTable;
+import dev.partita.model.api.ApiResponse;
 import dev.partita.protocol.JsonProtocol;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
@@ -56,6 +57,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -75,6 +77,9 @@ final class MemoryCluster implements AutoCloseable {
 
   /** Runs before each read or write of an object. */
   volatile Hook hook = (_, _, _) -> {};
+
+  /** Receives the kind and the content of each record before it is stored. */
+  volatile BiConsumer<String, String> beforeRecord = (_, _) -> {};
 
   private final MemoryEngine memory;
   private final SystemTable systemTable;
@@ -100,7 +105,15 @@ final class MemoryCluster implements AutoCloseable {
     }
     node.catalog().found(membership);
     Engine engine = memory.engine();
-    systemTable = new SystemTable(engine, node.catalog(), memory.controlPlane, true);
+    systemTable =
+        new SystemTable(engine, node.catalog(), memory.controlPlane, true) {
+          @Override
+          public CompletableFuture<ApiResponse> replace(
+              String kind, Kept kept, long expires, byte[] expected) {
+            beforeRecord.accept(kind, new String(kept.content(), StandardCharsets.UTF_8));
+            return super.replace(kind, kept, expires, expected);
+          }
+        };
     for (int number = 0; number < nodes; number++) {
       hosts.add(host(number, engine, all));
     }

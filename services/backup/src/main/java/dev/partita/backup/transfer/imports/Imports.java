@@ -233,7 +233,7 @@ public final class Imports extends TransferJobs<ImportJob> {
   }
 
   /** The record of a job as its coordinator has last stored it. */
-  private final class Stored {
+  private final class Stored implements DividedJob.Listener<ImportPart> {
     private final TableDescriptor table;
     private ImportJob job;
 
@@ -246,6 +246,21 @@ public final class Imports extends TransferJobs<ImportJob> {
       store(progress, job.plan());
     }
 
+    /** A count that lagged behind the checkpoints would hide a loss of their items. */
+    @Override
+    public void beforeStore() throws IOException {
+      long items = engine.loads().itemCount(current(table));
+      if (items < job.tableItems()) {
+        throw new IOException("table " + table.name() + " has lost items; restarting its load");
+      }
+      store(job.progress(), items, job.plan());
+    }
+
+    @Override
+    public void stored(List<ImportPart> parts, boolean finished) throws IOException {
+      store(ImportPart.sum(parts), job.tableItems(), job.plan());
+    }
+
     void startAgain() throws IOException {
       PartPlan plan = job.plan();
       store(LoadProgress.start(job.progress().listing()), null);
@@ -255,11 +270,16 @@ public final class Imports extends TransferJobs<ImportJob> {
     }
 
     void store(LoadProgress progress, @Nullable PartPlan plan) throws IOException {
-      ImportJob before = job;
       long items =
           progress.total().records() == progress.failed()
               ? 0
               : engine.loads().itemCount(current(table));
+      store(progress, items, plan);
+    }
+
+    private void store(LoadProgress progress, long items, @Nullable PartPlan plan)
+        throws IOException {
+      ImportJob before = job;
       job =
           update(
               before,
@@ -294,18 +314,11 @@ public final class Imports extends TransferJobs<ImportJob> {
     if (plan == null || hasLostItems(job, table)) {
       return null;
     }
-    DividedJob.Listener<ImportPart> listener =
-        (parts, _) -> {
-          if (hasLostItems(stored.job, current(table))) {
-            throw new IOException("table " + table.name() + " has lost items; restarting its load");
-          }
-          stored.checkpoint(ImportPart.sum(parts));
-        };
     return service
         .parts()
         .start(
             new DividedJob.Description<>(
-                kind(), job.id(), table.tableId(), plan, ImportPart.class, listener),
+                kind(), job.id(), table.tableId(), plan, ImportPart.class, stored),
             ownership);
   }
 
