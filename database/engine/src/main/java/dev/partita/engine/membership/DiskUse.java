@@ -51,7 +51,7 @@ public record DiskUse(Map<NodeId, Disk> disks, Map<Integer, Long> groupBytes, Se
   /** The same without the sizes from which {@link DiskShares} would be stored. */
   public DiskUse withoutTotals() {
     Map<NodeId, Disk> plain = new HashMap<>(disks);
-    plain.replaceAll((_, disk) -> new Disk(disk.sizeBytes, disk.usedBytes, disk.complete));
+    plain.replaceAll((_, disk) -> new Disk(disk.sizeBytes, disk.usedBytes, disk.complete, 0));
     return new DiskUse(plain, groupBytes, silent);
   }
 
