@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.partita.base.NodeId;
 import dev.partita.engine.balance.Step.Kind;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,23 @@ class GroupSizesTest {
   }
 
   @Test
+  void aSmallNodeThatJoinsAZoneDoesNotLowerTheLimit() {
+    ModelCluster cluster = filled(3, 3, 100, 3, 100, 8 * GB);
+    cluster.join(1, 3, 8);
+    assertEquals(100, GroupAim.groupsMax(cluster.membership));
+    cluster.settle(300, "a small node");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES, cluster::toString);
+  }
+
+  @Test
+  void noRoomIsKeptForARepairBeforeTheUpgradeIsFinalized() {
+    ModelCluster cluster = filled(6, 3, 8, 8, 70, 8 * GB);
+    cluster.membership = cluster.membership.writing(GroupAim.FORMAT - 1);
+    cluster.settle(300, "mixed versions");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.OLDER_BYTES, cluster::toString);
+  }
+
+  @Test
   void aPartitionThatCannotBeSplitGetsAGroupOfItsOwn() {
     ModelCluster cluster = filled(3, 3, 500, 1, 6, 8 * GB);
     cluster.putIndivisible(1, 100 * GB);
@@ -86,6 +104,25 @@ class GroupSizesTest {
     cluster.put(2, 500_000_000, 0, 0);
     cluster.grow(1.015);
     cluster.settle(20, "no room");
+    assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES, cluster::toString);
+  }
+
+  /** Other files fill the disk of a node after the sizes were found to be equal. */
+  @ParameterizedTest
+  @CsvSource({"4, 1", "6, 3"})
+  void newGroupsAvoidANearlyFullDisk(int nodes, int zones) {
+    ModelCluster cluster = filled(nodes, zones, 500, 6, 7, 8 * GB);
+    NodeId full = new NodeId("n0000");
+    cluster.diskBytes = _ -> 4_000 * GB;
+    cluster.settle(20, "equal disks");
+    long used = Objects.requireNonNull(cluster.disks().disks().get(full)).usedBytes();
+    cluster.otherFileBytes = node -> node.equals(full) ? 4_000 * GB - used - GB : 0;
+    for (int group : cluster.groups()) {
+      for (int partition = 0; partition < 20 && !cluster.nodes(group).contains(full); partition++) {
+        cluster.put(group, 8 * GB, 0, 0);
+      }
+    }
+    cluster.settle(200, "one full disk");
     assertTrue(cluster.largestGroupBytes() <= GroupAim.BYTES, cluster::toString);
   }
 
