@@ -19,6 +19,7 @@ import dev.partita.cli.bench.AccessReport;
 import dev.partita.cli.bench.AccountRatesCommand;
 import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.CostCommand;
+import dev.partita.cli.bench.DrillCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.MigrationRatesCommand;
 import dev.partita.cli.bench.RestoreRatesCommand;
@@ -194,6 +195,7 @@ final class BenchCommand implements Callable<Integer> {
           .addSubcommand(new VectorsCommand(surroundings))
           .addSubcommand(new CostCommand(surroundings))
           .addSubcommand(new TablesCommand(surroundings))
+          .addSubcommand(new DrillCommand(surroundings))
           .addSubcommand(new RestoreRatesCommand())
           .addSubcommand(new EncryptionRatesCommand());
     }

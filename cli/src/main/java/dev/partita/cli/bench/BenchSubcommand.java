@@ -37,6 +37,12 @@ abstract class BenchSubcommand implements Callable<Integer> {
   /** Throws {@link IllegalArgumentException} if the options are wrong. */
   abstract Measurement prepare();
 
+  static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
   static Duration seconds(double seconds) {
     return Duration.ofMillis(Math.round(seconds * 1000));
   }

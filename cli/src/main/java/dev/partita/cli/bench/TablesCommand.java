@@ -97,12 +97,6 @@ public final class TablesCommand extends BenchSubcommand {
     return () -> measure(settings, System.err);
   }
 
-  private static void require(boolean condition, String message) {
-    if (!condition) {
-      throw new IllegalArgumentException(message);
-    }
-  }
-
   private static Result measure(TablesBenchmark.Settings settings, PrintStream progress)
       throws IOException, InterruptedException {
     try (ChildProcesses processes = new ChildProcesses(Path.of(""), Clock.SYSTEM, progress)) {

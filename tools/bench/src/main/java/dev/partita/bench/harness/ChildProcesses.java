@@ -27,6 +27,7 @@ public final class ChildProcesses implements AutoCloseable {
   private final Clock clock;
   private final PrintStream progress;
   private final Path directory;
+  private final boolean keepsData;
   private final Thread onSignal = new Thread(this::endAll);
   private final List<Process> children = new ArrayList<>();
   private final List<AutoCloseable> owned = new ArrayList<>();
@@ -42,13 +43,27 @@ public final class ChildProcesses implements AutoCloseable {
 
   /** Creates a temporary directory below {@code parent}. */
   public ChildProcesses(Path parent, Clock clock, PrintStream progress) throws IOException {
+    this(temporaryDirectory(parent), false, clock, progress);
+  }
+
+  private ChildProcesses(Path directory, boolean keepsData, Clock clock, PrintStream progress) {
     this.clock = clock;
     this.progress = progress;
+    this.directory = directory;
+    this.keepsData = keepsData;
+    Runtime.getRuntime().addShutdownHook(onSignal);
+  }
+
+  /** Uses an existing directory, and leaves its deletion to the caller. */
+  public static ChildProcesses keeping(Path directory, Clock clock, PrintStream progress) {
+    return new ChildProcesses(directory.toAbsolutePath(), true, clock, progress);
+  }
+
+  private static Path temporaryDirectory(Path parent) throws IOException {
     if (!Files.isDirectory(parent)) {
       throw new IOException(parent + " is not a directory");
     }
-    this.directory = Files.createTempDirectory(parent.toAbsolutePath(), "partita-bench");
-    Runtime.getRuntime().addShutdownHook(onSignal);
+    return Files.createTempDirectory(parent.toAbsolutePath(), "partita-bench");
   }
 
   /** The temporary directory. */
@@ -228,7 +243,9 @@ public final class ChildProcesses implements AutoCloseable {
       for (AutoCloseable server : owned) {
         server.close();
       }
-      delete(directory);
+      if (!keepsData) {
+        delete(directory);
+      }
     } catch (Exception failed) {
       progress.println("failed to delete " + directory + ": " + failed);
     }
