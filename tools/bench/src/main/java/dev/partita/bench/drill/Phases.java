@@ -268,9 +268,13 @@ final class Phases {
   private void removeOldArchives() throws IOException, InterruptedException {
     JsonTree listing = JsonTree.parse(nodes.run("backup list --json").getBytes(UTF_8));
     Path bucket = nodes.objectStore().resolve("partita-archive");
-    for (JsonTree database : listing.get("Databases").elements()) {
+    List<JsonTree> databases = listing.get("Databases").elements();
+    if (databases.stream().noneMatch(database -> database.get("Own").is("true"))) {
+      throw new IOException("the new database is not in the archive: " + listing.json());
+    }
+    for (JsonTree database : databases) {
       String id = database.get("Id").text();
-      if (database.get("IsOwn").is("false")) {
+      if (database.get("Own").is("false")) {
         for (JsonTree archive : listing.get("Archives").elements()) {
           if (archive.get("Database").is(id)) {
             ChildProcesses.delete(bucket.resolve("manifests", archive.get("Id").text()));
