@@ -6,6 +6,7 @@ import dev.partita.base.RandomSource;
 import dev.partita.bench.drill.Drill;
 import dev.partita.bench.drill.DrillReport;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.storage.format.ItemKeyFormat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -87,7 +88,13 @@ public final class DrillCommand extends BenchSubcommand {
           resumed != null ? resumed : Drill.prepare(data == null ? Path.of("") : data, settings);
       Duration timeout = Duration.ofMinutes(timeoutMinutes);
       DrillReport report =
-          Drill.run(directory, surroundings.program(), timeout, Clock.SYSTEM, System.err);
+          Drill.run(
+              directory,
+              surroundings.program(),
+              ItemKeyFormat::hash,
+              timeout,
+              Clock.SYSTEM,
+              System.err);
       return new Result(report.text(), report.json(), report.problems().isEmpty());
     };
   }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Runs the phases of a drill, and measures each. */
@@ -111,10 +112,16 @@ public final class Drill {
   /**
    * Runs the unfinished phases of the drill in a directory, which it deletes if they pass.
    *
+   * @param hashes of partition keys, as the server computes them
    * @param timeout of each phase
    */
   public static DrillReport run(
-      Path directory, String launcher, Duration timeout, Clock clock, PrintStream progress)
+      Path directory,
+      String launcher,
+      ToLongFunction<byte[]> hashes,
+      Duration timeout,
+      Clock clock,
+      PrintStream progress)
       throws IOException, InterruptedException {
     if (!Files.exists(directory.resolve(Journal.FILE))) {
       throw new IOException(directory + " is not the directory of a drill");
@@ -124,7 +131,7 @@ public final class Drill {
         ChildProcesses processes = ChildProcesses.keeping(directory, clock, progress)) {
       Drill drill = new Drill(launcher, timeout, processes, journal, clock, progress);
       drill.print("seed " + journal.number(SEED) + "; data and logs are in " + directory);
-      report = drill.run();
+      report = drill.run(hashes);
     }
     if (report.problems().isEmpty()) {
       ChildProcesses.delete(directory);
@@ -134,11 +141,11 @@ public final class Drill {
     return report;
   }
 
-  private DrillReport run() throws IOException, InterruptedException {
+  private DrillReport run(ToLongFunction<byte[]> hashes) throws IOException, InterruptedException {
     try (watch) {
       watch.start();
       boolean passes = measure("start", () -> nodes.start(Math.max(Nodes.FOUNDERS, nodes.count())));
-      for (Map.Entry<String, Phases.Phase> next : phases.all().entrySet()) {
+      for (Map.Entry<String, Phases.Phase> next : phases.all(hashes).entrySet()) {
         if (journal.noted(next.getKey()).isPresent()) {
           notes.add(next.getKey() + ": not repeated; see the report of an earlier run");
         } else if (passes) {
@@ -182,7 +189,7 @@ public final class Drill {
     row.put("requests", number((double) counts.attempts(), 0));
     row.put("failed", number((double) counts.failed(), 0));
     row.put("slowestMs", number(counts.slowestNanos() / 1e6, 0));
-    row.put("logMB", number(observed.logBytes() / 1e6, 0));
+    row.put("appliedMB", number(observed.appliedBytes() / 1e6, 0));
     row.put("snapshotMB", number(snapshotBytes / 1e6, 0));
     row.put("movedMB", number(observed.movedBytes() / 1e6, 0));
     row.put("storedMB", megabytes(nodes.storedBytes()));

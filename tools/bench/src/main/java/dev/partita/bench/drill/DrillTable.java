@@ -3,6 +3,8 @@ package dev.partita.bench.drill;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.partita.bench.drill.ItemCheck.Source;
+import dev.partita.bench.harness.Items;
+import dev.partita.bench.harness.StorageOrder;
 import dev.partita.client.JsonTree;
 import dev.partita.client.Service;
 import dev.partita.client.bulk.PatientClient;
@@ -14,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToLongFunction;
 
 /** Creates, fills and reads the table of the drill, with its index and stream. */
 final class DrillTable {
   static final String NAME = "drill";
+  static final int PARTS = 64;
 
   private static final String INDEX = "byG";
   private static final int THREADS = 4;
@@ -68,17 +72,29 @@ final class DrillTable {
     deadline.await("an active table", () -> client.describe(NAME).get("TableStatus").is("ACTIVE"));
   }
 
-  /** Writes version 0 of a range of items. */
-  void fill(int from, int to) throws IOException, InterruptedException {
-    AtomicInteger next = new AtomicInteger(from);
+  /**
+   * Writes version 0 of the items in some of the {@link #PARTS} of the hash space. In any other
+   * order than that of the store, compactions would take most of the drill's time.
+   */
+  void fill(int fromPart, int toPart, ToLongFunction<byte[]> hashes)
+      throws IOException, InterruptedException {
+    Items keys = new Items(NAME, items.filled(), Items.USUAL_BYTES);
+    for (int part = fromPart; part < toPart; part++) {
+      write(StorageOrder.part(keys, part, PARTS, hashes));
+    }
+  }
+
+  private void write(long[] numbers) throws IOException, InterruptedException {
+    AtomicInteger next = new AtomicInteger();
     deadline.inParallel(
         THREADS,
         _ -> {
-          for (int first; (first = next.getAndAdd(BATCH_ITEMS)) < to; ) {
-            deadline.check("the fill, at item " + first);
+          for (int first; (first = next.getAndAdd(BATCH_ITEMS)) < numbers.length; ) {
+            deadline.check("the fill");
             StringJoiner puts =
                 new StringJoiner(",", "{\"RequestItems\":{\"" + NAME + "\":[", "]}}");
-            for (int number = first; number < Math.min(to, first + BATCH_ITEMS); number++) {
+            for (int at = first; at < Math.min(numbers.length, first + BATCH_ITEMS); at++) {
+              int number = (int) numbers[at];
               puts.add(
                   "{\"PutRequest\":{\"Item\":" + SeededItems.json(items.item(number, 0)) + "}}");
             }

@@ -1,5 +1,6 @@
 package dev.partita.bench.drill;
 
+import dev.partita.bench.harness.Items;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.util.BitSet;
@@ -34,18 +35,18 @@ final class ItemCheck {
 
   /** Negative if the drill cannot have written this key. */
   static int number(JsonTree item) {
-    return parse(item.get("pk").get("S"));
+    return parse(item.get("pk").get("S"), Items.KEYS_MAX);
   }
 
   /** Negative if the item has none. */
   static int version(JsonTree item) {
-    return parse(item.get("v").get("N"));
+    return parse(item.get("v").get("N"), 0);
   }
 
-  private static int parse(JsonTree text) {
+  private static int parse(JsonTree text, long offset) {
     try {
-      return Integer.parseInt(text.text());
-    } catch (NumberFormatException _) {
+      return Math.toIntExact(Long.parseLong(text.text()) - offset);
+    } catch (NumberFormatException | ArithmeticException _) {
       return NO_NUMBER;
     }
   }

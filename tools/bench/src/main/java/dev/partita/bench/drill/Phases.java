@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,6 +29,8 @@ final class Phases {
   private static final String RESTORABLE = "restorable";
   private static final String RESTORED = "restored";
   private static final Pattern RESTORED_TIME = Pattern.compile("restored \\d+ items as of (\\S+)");
+
+  private static final int LAST_QUARTER = DrillTable.PARTS * 3 / 4;
 
   /** The writes that a stopped node misses. */
   private static final int MISSED_WRITES = 200;
@@ -77,10 +80,10 @@ final class Phases {
   }
 
   /** By name, in order. */
-  Map<String, Phase> all() {
+  Map<String, Phase> all(ToLongFunction<byte[]> hashes) {
     Map<String, Phase> all = new LinkedHashMap<>();
-    all.put("fill", this::fill);
-    all.put("fill-without-n2", this::fillWithoutNode);
+    all.put("fill", () -> fill(hashes));
+    all.put("fill-without-n2", () -> fillWithoutNode(hashes));
     all.put("catch-up", this::catchUp);
     all.put("index", this::index);
     all.put("archive", this::archive);
@@ -95,18 +98,15 @@ final class Phases {
     return all;
   }
 
-  private int lastQuarter() {
-    return items.filled() - items.filled() / 4;
-  }
-
-  private void fill() throws IOException, InterruptedException {
+  private void fill(ToLongFunction<byte[]> hashes) throws IOException, InterruptedException {
     table.create();
-    table.fill(0, lastQuarter());
+    table.fill(0, LAST_QUARTER, hashes);
   }
 
-  private void fillWithoutNode() throws IOException, InterruptedException {
+  private void fillWithoutNode(ToLongFunction<byte[]> hashes)
+      throws IOException, InterruptedException {
     nodes.kill(2);
-    table.fill(lastQuarter(), items.filled());
+    table.fill(LAST_QUARTER, DrillTable.PARTS, hashes);
   }
 
   private void catchUp() throws IOException, InterruptedException {

@@ -1,5 +1,6 @@
 package dev.partita.bench.drill;
 
+import dev.partita.bench.harness.Items;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,13 +42,13 @@ record SeededItems(long seed, int filled) {
   }
 
   static Map<String, Map<String, String>> key(int number) {
-    return Map.of("pk", Map.of("S", Integer.toString(number)));
+    return Map.of("pk", Map.of("S", Items.partitionKey(number)));
   }
 
   /** The attributes that the index has. */
   Map<String, Map<String, String>> row(int number, int version) {
     return Map.of(
-        "pk", Map.of("S", Integer.toString(number)),
+        "pk", Map.of("S", Items.partitionKey(number)),
         "v", Map.of("N", Integer.toString(version)),
         "g", Map.of("S", Integer.toString(random(number, version).nextInt(INDEX_KEYS))));
   }

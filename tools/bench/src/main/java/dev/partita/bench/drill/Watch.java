@@ -40,7 +40,7 @@ final class Watch implements AutoCloseable {
   private final Set<String> falsehoods = new LinkedHashSet<>();
   private double residentBytesMax;
   private double movedBytes;
-  private double logBytes;
+  private double appliedBytes;
   private long freeBytesMin = Long.MAX_VALUE;
   private long lastAcknowledged;
   private long lastFailed;
@@ -53,13 +53,14 @@ final class Watch implements AutoCloseable {
   /**
    * What was observed in a phase.
    *
-   * @param logBytes of the entries that the nodes which started in it have applied
+   * @param appliedBytes what the nodes that started in it have written from their logs to their
+   *     stores
    * @param falsehoods of the status
    */
   record Observed(
       double residentBytesMax,
       double movedBytes,
-      double logBytes,
+      double appliedBytes,
       long freeBytesMin,
       List<String> falsehoods) {}
 
@@ -116,7 +117,10 @@ final class Watch implements AutoCloseable {
       double total = metrics.sum("partita_moves_copied_bytes_total").orElse(0);
       Double earlier = movedCounters.put(node, total);
       movedBytes += earlier == null ? total : total - earlier;
-      logBytes += earlier == null ? metrics.sum("partita_group_log_bytes_total").orElse(0) : 0;
+      if (earlier == null) {
+        appliedBytes += metrics.sum("partita_group_flush_written_bytes_total").orElse(0);
+        appliedBytes += metrics.sum("partita_group_write_buffer_bytes").orElse(0);
+      }
     }
   }
 
@@ -211,10 +215,11 @@ final class Watch implements AutoCloseable {
   synchronized Observed take() throws IOException {
     measure();
     Observed observed =
-        new Observed(residentBytesMax, movedBytes, logBytes, freeBytesMin, List.copyOf(falsehoods));
+        new Observed(
+            residentBytesMax, movedBytes, appliedBytes, freeBytesMin, List.copyOf(falsehoods));
     residentBytesMax = 0;
     movedBytes = 0;
-    logBytes = 0;
+    appliedBytes = 0;
     freeBytesMin = Long.MAX_VALUE;
     falsehoods.clear();
     return observed;

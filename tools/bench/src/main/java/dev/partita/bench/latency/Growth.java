@@ -3,6 +3,7 @@ package dev.partita.bench.latency;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.CheckedCalls;
 import dev.partita.bench.harness.Items;
+import dev.partita.bench.harness.StorageOrder;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.partita.bench.latency;
 
 import dev.partita.bench.compare.ComparisonSettings;
 import dev.partita.bench.harness.Items;
+import dev.partita.bench.harness.StorageOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

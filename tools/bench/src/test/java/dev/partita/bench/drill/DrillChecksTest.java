@@ -82,7 +82,7 @@ class DrillChecksTest {
 
   @Test
   void foreignItemsAreFound() {
-    assertFinds("\"52\"} is foreign", () -> checkTable(table -> table.add(item(52, 1))));
+    assertFinds("052\"} is foreign", () -> checkTable(table -> table.add(item(52, 1))));
     assertFinds("is foreign: it has version 3", () -> checkTable(t -> t.set(11, item(11, 3))));
     assertFinds("is foreign: it has version 0", () -> checkTable(t -> t.add(item(51, 0))));
     JsonTree other = new JsonTree(Map.of("pk", Map.of("S", "other")));

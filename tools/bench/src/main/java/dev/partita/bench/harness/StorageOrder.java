@@ -1,20 +1,19 @@
-package dev.partita.bench.latency;
+package dev.partita.bench.harness;
 
-import dev.partita.bench.harness.Items;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /** Orders keys as the server stores them. A fill in this order needs almost no compaction. */
-final class StorageOrder {
+public final class StorageOrder {
   /** One part of the keys is sorted in memory. */
-  static final long KEYS_MAX = 1L << 30;
+  public static final long KEYS_MAX = 1L << 30;
 
   private StorageOrder() {}
 
   /** The numbers of the keys in one of equal {@code parts} of the hash space, in hash order. */
-  static long[] part(Items items, int part, int parts, ToLongFunction<byte[]> hashes) {
+  public static long[] part(Items items, int part, int parts, ToLongFunction<byte[]> hashes) {
     LongStream.Builder found = LongStream.builder();
     for (long key = 0; key < items.count(); key++) {
       long hash = hashes.applyAsLong(Items.partitionKey(key).getBytes(StandardCharsets.UTF_8));

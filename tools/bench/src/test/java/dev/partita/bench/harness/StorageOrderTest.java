@@ -1,8 +1,7 @@
-package dev.partita.bench.latency;
+package dev.partita.bench.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.partita.bench.harness.Items;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
