@@ -61,7 +61,7 @@ final class Requests {
   }
 
   private static Endpoint endpoint(URI address) {
-    return new Endpoint(address, "us-east-1", Optional.empty());
+    return new Endpoint(address, "us-east-1", Optional.empty(), Optional.empty());
   }
 
   private ApiAnswer send(Service service, String operation, byte[] body) throws IOException {
