@@ -19,6 +19,7 @@ import dev.partita.cli.bench.AccessReport;
 import dev.partita.cli.bench.AccountRatesCommand;
 import dev.partita.cli.bench.CompareCommand;
 import dev.partita.cli.bench.CostCommand;
+import dev.partita.cli.bench.DrillCommand;
 import dev.partita.cli.bench.EncryptionRatesCommand;
 import dev.partita.cli.bench.MigrationRatesCommand;
 import dev.partita.cli.bench.PoolsCommand;
@@ -196,6 +197,7 @@ final class BenchCommand implements Callable<Integer> {
           .addSubcommand(new CostCommand(surroundings))
           .addSubcommand(new PoolsCommand(surroundings))
           .addSubcommand(new TablesCommand(surroundings))
+          .addSubcommand(new DrillCommand(surroundings))
           .addSubcommand(new RestoreRatesCommand())
           .addSubcommand(new EncryptionRatesCommand());
     }
