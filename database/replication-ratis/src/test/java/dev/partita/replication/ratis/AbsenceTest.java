@@ -6,15 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LogEntry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.server.impl.ReplicationProgress;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -186,6 +193,67 @@ class AbsenceTest {
     returnAndCount(35);
     awaitPurged(0, last);
     TestCluster.await(() -> nodes[0].node.lentBytes() + nodes[1].node.lentBytes() == 0);
+  }
+
+  /** Ratis replaces a sender that fails while its connection is reset. */
+  @Test
+  void aNewSenderContinuesTheLogOfANodeThatCrashedBeforeItAppliedAll() throws IOException {
+    groups = 1;
+    together(3, this::start);
+    write(0, 80);
+    while (replicas[AWAY][0].isLeading()) {
+      replicas[AWAY][0].log.handOver(network.seenFrom(AWAY).getFirst()).join();
+      write(0, 1);
+    }
+    awaitEqual(0);
+    Replica away = TestReplica.replicaOf(replicas[AWAY][0].log);
+    long applied = away.applied().getIndex();
+    Path home = directory.resolve(members.get(AWAY).id());
+    Path crashed = directory.resolve("crashed");
+    away.applying.lock();
+    try {
+      write(0, 15);
+      long last = raftLog(replicas[0][0]).getNextIndex() - 1;
+      TestCluster.await(() -> raftLog(replicas[AWAY][0]).getFlushIndex() >= last);
+      awaitKnownCommit(0);
+      TestCluster.await(() -> copyIfUnchanged(home, crashed));
+    } finally {
+      away.applying.unlock();
+    }
+    stop(AWAY);
+    RaftFiles.delete(home);
+    Files.move(crashed, home);
+    write(0, 30);
+    awaitLoans();
+    awaitPurged(0, applied + 2);
+    for (TestReplica replica : running(0)) {
+      ReplicationProgress.appenders(replica.log.leadership().member().division).stream()
+          .filter(sender -> sender.getFollowerId().equals(members.get(AWAY).raftId()))
+          .forEach(sender -> sender.getLeaderState().restart(sender));
+    }
+    returnAndCount(30);
+  }
+
+  /** Fails if a flush, compaction or purge runs meanwhile. */
+  private static boolean copyIfUnchanged(Path from, Path to) {
+    try {
+      RaftFiles.delete(to);
+      Map<Path, Long> sizes = sizes(from);
+      for (Path file : sizes.keySet()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+      return sizes.equals(sizes(from));
+    } catch (IOException | UncheckedIOException _) {
+      return false;
+    }
+  }
+
+  private static Map<Path, Long> sizes(Path directory) throws IOException {
+    Map<Path, Long> sizes = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      files.forEach(file -> sizes.put(file, file.toFile().length()));
+    }
+    return sizes;
   }
 
   @Test

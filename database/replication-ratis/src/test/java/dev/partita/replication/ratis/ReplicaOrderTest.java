@@ -140,14 +140,21 @@ class ReplicaOrderTest {
     assertEquals(isOrdered ? 1 : 0, notifySnapshot(1, 1).getSnapshotIndex());
   }
 
-  /** The leader cannot continue from the snapshot's index, because it lacks that entry's term. */
+  /** The leader lacks the term of the entry before its log, so it cannot continue from there. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aReplicaWhoseSnapshotEndsJustBeforeTheLeadersLogReportsItsPosition(boolean isOrdered)
+  void aReplicaReportsItsCommitIndexIfItsSnapshotEndsBeforeTheLeadersLog(boolean isOrdered)
       throws IOException {
     useOrder(isOrdered);
-    append(1, null, 1, configuration(1, 0), configuration(1, 1)).join();
-    division.getRaftLog().updateSnapshotIndex(0);
+    Replica replica = TestReplica.replicaOf(log);
+    append(1, null, 0, configuration(1, 0)).join();
+    TestCluster.await(() -> replica.applied().getIndex() == 0);
+    replica.flush();
+    append(1, TermIndex.valueOf(1, 0), 1, configuration(1, 1)).join();
+    TestCluster.await(() -> replica.applied().getIndex() == 1);
+    log.attendance().restart(() -> {});
+    division = log.leadership().member().division;
+    useOrder(isOrdered);
 
     assertEquals(isOrdered ? 1 : 0, notifySnapshot(1, 1, 1).getSnapshotIndex());
   }
@@ -261,15 +268,15 @@ class ReplicaOrderTest {
     return notifySnapshot(term, configurationIndex, 0);
   }
 
-  private InstallSnapshotReplyProto notifySnapshot(long term, long configurationIndex, long first)
-      throws IOException {
+  private InstallSnapshotReplyProto notifySnapshot(
+      long term, long configurationIndex, long firstIndex) throws IOException {
     return server.installSnapshot(
         InstallSnapshotRequestProto.newBuilder()
             .setServerRequest(route())
             .setLeaderTerm(term)
             .setNotification(
                 NotificationProto.newBuilder()
-                    .setFirstAvailableTermIndex(TermIndex.valueOf(term, first).toProto()))
+                    .setFirstAvailableTermIndex(TermIndex.valueOf(term, firstIndex).toProto()))
             .setLastRaftConfigurationLogEntryProto(configuration(0, configurationIndex))
             .build());
   }

@@ -3,6 +3,7 @@ package dev.partita.replication.ratis;
 import dev.partita.replication.LeadershipListener;
 import dev.partita.storage.KeyValueStore;
 import dev.partita.storage.WriteSet;
+import java.lang.reflect.Field;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -92,5 +93,16 @@ final class TestReplica implements LeadershipListener, AutoCloseable {
   public void close() {
     log.close();
     log.store().close();
+  }
+
+  /** The store and position of a log, which it does not expose. */
+  static Replica replicaOf(RatisLog log) {
+    try {
+      Field field = RatisLog.class.getDeclaredField("replica");
+      field.setAccessible(true);
+      return (Replica) field.get(log);
+    } catch (ReflectiveOperationException changed) {
+      throw new LinkageError("RatisLog has changed", changed);
+    }
   }
 }

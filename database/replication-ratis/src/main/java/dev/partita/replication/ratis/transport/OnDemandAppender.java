@@ -29,9 +29,13 @@ sealed class OnDemandAppender extends GrpcLogAppender permits DirectAppender {
         new DatedAppends(
             leader, (LeaderKnowledge) division.getStateMachine(), division.getRaftLog()),
         follower);
+    long reached = ((LeaderKnowledge) division.getStateMachine()).reachedBy(follower.getId());
     // Each append repeats this index, and a follower whose log ends earlier fences itself.
-    follower.updateCommitIndex(
-        ((LeaderKnowledge) division.getStateMachine()).reachedBy(follower.getId()));
+    follower.updateCommitIndex(reached);
+    if (follower.getNextIndex() == 0) {
+      // The successor of a failed sender, which would ask a voter to install a snapshot.
+      follower.updateNextIndex(reached + 1);
+    }
   }
 
   @Override

@@ -271,17 +271,14 @@ public final class ReplicaOrder {
 
   /**
    * A new sender starts at entry 0, and repeats its notification until a reply has an index. Ratis
-   * gives one only if the snapshot reaches the leader's log, although committed entries suffice. It
-   * is the snapshot's index, from which the leader cannot continue if its log begins just after it.
+   * gives one only if the snapshot reaches the leader's log, although committed entries suffice.
+   * And it gives that of the snapshot, from which a leader whose log begins after it cannot go on.
    */
   private InstallSnapshotReplyProto withCommitIndex(
       InstallSnapshotReplyProto reply, InstallSnapshotRequestProto request) {
     long committed = server.getRaftLog().getLastCommittedIndex();
-    boolean isBehindCommit =
-        reply.getResult() == InstallSnapshotResult.SNAPSHOT_UNAVAILABLE
-            || (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED
-                && reply.getSnapshotIndex() < committed);
-    return isBehindCommit
+    return (reply.getResult() == InstallSnapshotResult.SNAPSHOT_UNAVAILABLE
+                || reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED)
             && committed >= request.getNotification().getFirstAvailableTermIndex().getIndex()
         ? reply.toBuilder()
             .setResult(InstallSnapshotResult.ALREADY_INSTALLED)
