@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.impl.ReplicationProgress;
@@ -95,7 +97,12 @@ final class LeaderWatch {
         var _ = log.leadership().barrier();
       }
     }
-    slow.sample(durable, lastIndex);
+    Set<RaftPeerId> silent =
+        member.members().voters().stream()
+            .filter(voter -> !voter.id().equals(node.self().id()) && !member.isAnswering(voter))
+            .map(Member::raftId)
+            .collect(Collectors.toSet());
+    slow.sample(durable, silent, lastIndex);
     if (slow.isSlow(node.self().raftId())) {
       slow.reset();
       Thread.startVirtualThread(
