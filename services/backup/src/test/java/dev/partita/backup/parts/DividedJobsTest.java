@@ -141,6 +141,17 @@ class DividedJobsTest {
   }
 
   @Test
+  void anExportFailsIfAWorkerHasWrittenToAnotherFolder() throws Exception {
+    archive();
+    cluster.strayNode = 0;
+    jobs.startExport("");
+    String ended = jobs.awaitEnd();
+    assertEquals("FAILED", BulkJobs.member(ended, "ExportStatus"), ended);
+    assertTrue(ended.contains("same object-store"), ended);
+    assertTrue(cluster.lake.objects.keySet().stream().noneMatch(key -> key.contains("manifest")));
+  }
+
+  @Test
   void theLeadersShareTheObjectsOfAnImport() throws Exception {
     long bytes = jobs.writeInput(120);
     jobs.startImport();

@@ -75,6 +75,9 @@ final class MemoryCluster implements AutoCloseable {
   /** The requests for parts that nodes have sent. */
   final AtomicInteger partMessages = new AtomicInteger();
 
+  /** The node whose uploads to the lake go to another folder; -1 for none. */
+  volatile int strayNode = -1;
+
   /** Runs before each read or write of an object. */
   volatile Hook hook = (_, _, _) -> {};
 
@@ -236,7 +239,13 @@ final class MemoryCluster implements AutoCloseable {
     public String put(String key, byte[] content, int length) throws IOException {
       hook.before("PUT", key, length);
       count(key, length);
-      return store.put(key, content, length);
+      return (store.equals(lake) && number == strayNode ? new MemoryStore() : store)
+          .put(key, content, length);
+    }
+
+    @Override
+    public boolean isLocal() {
+      return store.equals(lake);
     }
 
     @Override

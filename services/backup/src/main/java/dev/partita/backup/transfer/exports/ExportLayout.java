@@ -1,7 +1,9 @@
 package dev.partita.backup.transfer.exports;
 
+import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.transfer.Digests;
 import dev.partita.backup.transfer.FileFormat;
 import dev.partita.backup.transfer.JobParts;
@@ -29,7 +31,23 @@ final class ExportLayout {
   record DataFile(long itemCount, String md5Checksum, String etag, String dataFileS3Key) {}
 
   /** The stored lines of one part. */
-  record Files(JobParts<DataFile> records, int count) {}
+  record Files(JobParts<DataFile> records, int count) {
+    /** Fails with the name of the first file that a bucket lacks. */
+    void checkPresent(ObjectStore bucket) throws IOException {
+      for (int number = 0; number < count; number++) {
+        String key = records.get(number).dataFileS3Key;
+        try {
+          var _ = bucket.read(key, 0, 1);
+        } catch (ObjectStoreException rejected) {
+          if (rejected.reason() != ObjectStoreException.Reason.NO_SUCH_KEY) {
+            throw rejected;
+          }
+          throw new PermanentFailure(
+              "export file " + key + " is missing; all nodes need the same object-store");
+        }
+      }
+    }
+  }
 
   private final ExportJob job;
   private final ExportRequest request;

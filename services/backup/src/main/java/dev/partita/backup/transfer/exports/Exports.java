@@ -226,9 +226,17 @@ public final class Exports extends TransferJobs<ExportJob> {
   }
 
   private void finish(ExportJob job, ObjectStore store) throws IOException {
+    List<ExportLayout.Files> files = files(job);
+    // Other nodes may have another folder. On S3, an export needs only the right to write.
+    ObjectStore bucket = job.request().target().open(service);
+    if (bucket.isLocal() && service.parts().isDistributed()) {
+      for (ExportLayout.Files part : files) {
+        part.checkPresent(bucket);
+      }
+    }
     long ended = now();
     new ExportLayout(job.with(job.state().ended(ended, null), job.progress()))
-        .writeManifests(store, files(job), arn(job), tableArn(job));
+        .writeManifests(store, files, arn(job), tableArn(job));
     end(job, ended, null);
   }
 
