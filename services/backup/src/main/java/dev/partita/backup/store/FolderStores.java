@@ -100,7 +100,8 @@ public final class FolderStores implements ObjectStores {
       throw new MissingFolderException(
           "archive folder "
               + folder
-              + " is missing. Mount it or move it back; if it is lost, create it");
+              + " is missing. Check this node's object-store, and mount the folder or move it back."
+              + " Create it only if it is lost for all nodes");
     } else if (forWrite) {
       Files.createDirectories(folder);
       Directories.force(root);
