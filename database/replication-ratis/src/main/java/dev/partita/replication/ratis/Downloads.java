@@ -21,6 +21,7 @@ final class Downloads {
   private final Clock clock;
   private final Map<Integer, Pass> passes = new HashMap<>();
   private volatile @Nullable LongSupplier rate;
+  private long receivedBytes;
 
   private record Mark(long bytes, long nanos) {}
 
@@ -89,6 +90,7 @@ final class Downloads {
   synchronized void advance(int groupId, long fetchedBytes) {
     Pass pass = passes.get(groupId);
     if (pass != null) {
+      receivedBytes += fetchedBytes - pass.fetchedBytes;
       pass.fetchedBytes = fetchedBytes;
       long now = clock.monotonicNanos();
       pass.advancedAtNanos = now;
@@ -97,6 +99,11 @@ final class Downloads {
         pass.newer = new Mark(fetchedBytes, now);
       }
     }
+  }
+
+  /** Of all passes since the node started. */
+  synchronized long receivedBytes() {
+    return receivedBytes;
   }
 
   /** Releases the space of a pass that was running. */

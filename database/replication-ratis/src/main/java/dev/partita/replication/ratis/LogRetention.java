@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
 /**
@@ -35,6 +36,7 @@ final class LogRetention {
   private final Map<Borrower, Loan> loans = new HashMap<>();
   private volatile LogBudget tail;
   private volatile long entriesMax;
+  private volatile BooleanSupplier isDiskLent = () -> false;
 
   /** Lends nothing until {@link #lend} is called. */
   LogRetention(LogBudget tail, DiskSpace disk) {
@@ -54,6 +56,15 @@ final class LogRetention {
   /** Sets the heap for all loans together. */
   void lend(long heapBytes) {
     entriesMax = heapBytes / HEAP_BYTES_PER_ENTRY;
+  }
+
+  void lendDisk(BooleanSupplier isAllowed) {
+    isDiskLent = isAllowed;
+  }
+
+  /** Whether replicas keep {@link PurgedSegments}, and catch up from those of others. */
+  boolean isDiskLent() {
+    return isDiskLent.getAsBoolean();
   }
 
   /**
@@ -89,7 +100,8 @@ final class LogRetention {
   /** First those that save the least for what they take. */
   private void recallAbove(long limit, ToLongFunction<Loan> amount) {
     Comparator<Loan> byWorth =
-        Comparator.comparingDouble(loan -> loan.storeBytes / (1.0 + amount.applyAsLong(loan)));
+        Comparator.comparing((Loan loan) -> amount.applyAsLong(loan) == 0)
+            .thenComparingDouble(loan -> loan.storeBytes / (1.0 + amount.applyAsLong(loan)));
     while (!loans.isEmpty() && total(amount) > limit) {
       loans.remove(Collections.min(loans.entrySet(), Map.Entry.comparingByValue(byWorth)).getKey());
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Flushes a replica's store and purges the log before it, except for a tail that is bounded in
  * bytes, entries and age, and for what a lagging voter lacks, as far as {@link LogRetention}
- * allows. Followers retain that too, because any of them may lead when the voter returns.
+ * allows: in the log, or else as {@link PurgedSegments}. Followers retain that too, because any of them may lead when the voter returns.
  */
 final class LogUpkeep implements LogRetention.Borrower {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogUpkeep.class);
@@ -27,6 +27,7 @@ final class LogUpkeep implements LogRetention.Borrower {
   private final int groupId;
   private final Replica replica;
   private final ReplicaRecord record;
+  private final PurgedSegments purged;
   private final StoreCopies copies;
   private final RatisLog log;
   private final AtomicBoolean isRunning = new AtomicBoolean();
@@ -44,13 +45,14 @@ final class LogUpkeep implements LogRetention.Borrower {
       NodeParts node,
       int groupId,
       Replica replica,
-      ReplicaRecord record,
+      RaftSeat seat,
       StoreCopies copies,
       RatisLog log) {
     this.node = node;
     this.groupId = groupId;
     this.replica = replica;
-    this.record = record;
+    this.record = seat.record();
+    this.purged = seat.purged();
     this.copies = copies;
     this.log = log;
     this.threshold = FlushThreshold.draw(node.random());
@@ -60,7 +62,7 @@ final class LogUpkeep implements LogRetention.Borrower {
 
   void tick(long nowNanos) {
     boolean isLate = nowNanos - ranAtNanos > INTERVAL_NANOS;
-    if (!(isLate || isFlushDue(nowNanos)) || log.isFenced()) {
+    if (!(isLate || isFlushDue(nowNanos)) || (log.isFenced() && purged.isEmpty())) {
       return;
     }
     if (isRunning.compareAndSet(false, true)) {
@@ -107,6 +109,14 @@ final class LogUpkeep implements LogRetention.Borrower {
 
   private void run(long nowNanos) {
     try {
+      if (log.isFenced()) {
+        purged.drop("this replica is fenced");
+        return;
+      }
+      // First, because the other steps fail on a full disk.
+      if (!purged.isEmpty()) {
+        purged.renew(replica.store().storedBytes());
+      }
       forceRecords();
       if (isFlushDue(nowNanos)) {
         flush(nowNanos);
@@ -150,22 +160,39 @@ final class LogUpkeep implements LogRetention.Borrower {
         Math.min(flushed, Math.max(flushed - tail.keptEntries(), lastExpiredIndex(segments, tail)));
     long allowed = Math.max(transferLimit, flushed - TRANSFER_FACTOR * tail.keptEntries());
     long limit = Math.min(wanted, allowed);
-    long needed = firstNeededIndex(member);
+    long needed = firstNeededIndex(member, startIndex(member));
     boolean isLent = needed <= limit && borrow(segments, needed, limit);
     if (!isLent) {
       node.retention().repay(this);
     }
     lentThrough = isLent ? limit : -1;
     isPurgeDue = allowed < wanted;
-    member.purge(isLent ? needed - 1 : limit);
+    member.purge(keepPurged(member, segments, isLent ? needed - 1 : limit));
+  }
+
+  /** Links the segments through {@code limit} that a voter lacks, and returns how far to purge. */
+  private long keepPurged(RaftMember member, List<Segment> segments, long limit) {
+    Segment oldest = purged.oldest();
+    long needed = firstNeededIndex(member, oldest == null ? startIndex(member) : oldest.first());
+    if (oldest == null && (needed > limit || !node.retention().isDiskLent())) {
+      return limit;
+    }
+    List<Segment> purging =
+        segments.stream().filter(segment -> !segment.isOpen() && segment.last() <= limit).toList();
+    purged.keep(needed, purging, replica.store().storedBytes());
+    // Ratis may have closed another segment since they were listed.
+    return purging.isEmpty() ? -1 : purging.getLast().last();
+  }
+
+  private static long startIndex(RaftMember member) {
+    return Math.max(0, member.division.getRaftLog().getStartIndex());
   }
 
   /**
-   * The oldest entry from which another voter can continue; the maximum if there is none. That is
+   * The oldest entry since {@code first} from which another voter can continue; the maximum if there is none. That is
    * its last committed one, which no leader replaces, and which the next append must name.
    */
-  private static long firstNeededIndex(RaftMember member) {
-    long first = Math.max(0, member.division.getRaftLog().getStartIndex());
+  private static long firstNeededIndex(RaftMember member, long first) {
     return member.division.getRaftConf().getAllPeers().stream()
         .mapToLong(voter -> member.rollbacks.reachedBy(voter.getId()))
         .filter(reached -> reached >= first)
@@ -198,8 +225,13 @@ final class LogUpkeep implements LogRetention.Borrower {
   }
 
   private boolean hasLoanEnded(RaftMember member) {
+    Segment oldest = purged.oldest();
+    if (oldest != null && firstNeededIndex(member, oldest.first()) > oldest.last()) {
+      return true;
+    }
     return lentThrough >= 0
-        && (!node.retention().isGranted(this) || firstNeededIndex(member) > lentThrough);
+        && (!node.retention().isGranted(this)
+            || firstNeededIndex(member, startIndex(member)) > lentThrough);
   }
 
   @Override

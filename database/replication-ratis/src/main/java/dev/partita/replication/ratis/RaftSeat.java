@@ -32,6 +32,7 @@ final class RaftSeat {
   private final List<Member> founders;
   private final Replica replica;
   private final ReplicaRecord record;
+  private final PurgedSegments purged;
   private final ClientId client = ClientId.randomId();
   private long calls;
   private @Nullable Thread eviction;
@@ -52,10 +53,15 @@ final class RaftSeat {
     this.founders = List.copyOf(founders);
     this.replica = replica;
     this.record = new ReplicaRecord(node.path("replicas", groupId), node.logDirectory(groupId));
+    this.purged = new PurgedSegments(node.retention(), groupId, node.logDirectory(groupId));
   }
 
   ReplicaRecord record() {
     return record;
+  }
+
+  PurgedSegments purged() {
+    return purged;
   }
 
   List<Member> founders() {

@@ -88,7 +88,7 @@ public final class RatisLog implements ReplicationLog {
     this.leadership = new Leadership(node, groupId, replica, this::isFenced);
     this.entries = new EntryPipeline(node, groupId, replica, this);
     this.copies = new StoreCopies(node, replica, node.path("copies", groupId));
-    this.upkeep = new LogUpkeep(node, groupId, replica, seat.record(), copies, this);
+    this.upkeep = new LogUpkeep(node, groupId, replica, seat, copies, this);
     this.scrub = new Scrub(node, groupId, replica, seat, this);
     this.comparison = new ReplicaComparison(node, groupId, replica, this);
     this.freshness =
@@ -242,7 +242,8 @@ public final class RatisLog implements ReplicationLog {
 
   /** Another replica asks for a copy of the store, or whether it still belongs to the group. */
   ByteString answer(ByteString request) throws IOException {
-    return new ReplicaRequests(this, replica, scrub, copies).answer(request);
+    var segments = new SegmentRequests(replica, seat.purged(), node.logDirectory(groupId));
+    return new ReplicaRequests(this, replica, scrub, copies, segments).answer(request);
   }
 
   /**
@@ -477,6 +478,7 @@ public final class RatisLog implements ReplicationLog {
       replica.applying.unlock();
     }
     comparison.close();
+    seat.purged().close();
     try {
       attendance.close();
     } catch (StorageException failed) {

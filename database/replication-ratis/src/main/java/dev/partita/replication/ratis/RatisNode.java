@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.logging.Level;
@@ -299,10 +300,20 @@ public final class RatisNode implements AutoCloseable {
     parts.retention().lend(heapBytes);
   }
 
+  /** Lets logs keep purged segments for lagging voters. Older builds never delete them. */
+  @Internal
+  public void lendDiskToLogs(BooleanSupplier isAllowed) {
+    parts.retention().lendDisk(isAllowed);
+  }
+
   /** Overrides {@link LogBudget#copyBytesPerSecond}. It is asked for each piece of a snapshot. */
   @Internal
   public void useCopyRate(LongSupplier bytesPerSecond) {
     parts.downloads().useRate(bytesPerSecond);
+  }
+
+  long downloadedBytes() {
+    return parts.downloads().receivedBytes();
   }
 
   long lentBytes() {
@@ -363,6 +374,7 @@ public final class RatisNode implements AutoCloseable {
       group.close();
       group.store().close();
     }
+    RaftFiles.delete(PurgedSegments.directoryIn(parts.logDirectory(groupId)));
     Divergence.beforeRemoval(parts, groupId);
     RaftFiles.delete(parts.path("compared", groupId));
     RaftFiles.delete(parts.path("scrubbed", groupId));

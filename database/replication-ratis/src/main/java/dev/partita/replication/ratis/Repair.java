@@ -55,6 +55,7 @@ final class Repair {
   private final RatisLog log;
   private final Replacement replacement;
   private final FetchedFiles fetched;
+  private final LogCatchUp logCatchUp;
   private final Divergence divergence;
   private final ReplicaLifeCycle lifeCycle;
   private final AtomicLong repairs = new AtomicLong();
@@ -94,6 +95,7 @@ final class Repair {
     this.log = log;
     this.replacement = new Replacement(node, groupId, seat, log, store.directory());
     this.fetched = new FetchedFiles(node, groupId);
+    this.logCatchUp = new LogCatchUp(node, groupId, replica, seat.record(), fetched, log);
     this.idleSinceNanos = node.clock().monotonicNanos();
     this.lifeCycle = lifeCycle;
     this.divergence = new Divergence(node, groupId, lifeCycle);
@@ -292,8 +294,10 @@ final class Repair {
       fetched.discard();
     }
     try {
-      StoreFetch.Snapshot snapshot = fetch(found);
-      log.attendance().restart(() -> install(snapshot, found));
+      StoreFetch.Snapshot replayed =
+          found == null ? logCatchUp.fetch(source -> new Need(null, source)) : null;
+      StoreFetch.Snapshot snapshot = replayed == null ? fetch(found) : replayed;
+      log.attendance().restart(() -> install(snapshot, found, replayed != null));
     } finally {
       replacement.cleanUp();
     }
@@ -429,7 +433,8 @@ final class Repair {
     return barrierIndex;
   }
 
-  private void install(StoreFetch.Snapshot snapshot, @Nullable Fault found) throws IOException {
+  private void install(StoreFetch.Snapshot snapshot, @Nullable Fault found, boolean isReplayed)
+      throws IOException {
     if (found == null || !found.isLogLost()) {
       Fault ofLog = seat.check().fault();
       if (ofLog != null && ofLog.isLogLost()) {
@@ -442,9 +447,11 @@ final class Repair {
     boolean isExpendable = divergence.isCopy() && divergence.isQuarantineFull();
     Diverged diverged = divergence.state();
     Diverged inherited = snapshot.isDisputed() ? divergence.inheritedFrom(snapshot.source()) : null;
-    if (isCancelled(found)) {
+    // A replayed store shares this replica's data, so it must not end a dispute that has begun.
+    if (isCancelled(found) || (isReplayed && diverged != null)) {
       return;
     }
+    seat.purged().drop("this replica installs a snapshot");
     Diverged suspicion = diverged == null ? inherited : diverged;
     replacement.keepFiles(snapshot, replica.applied(), found, isExpendable ? null : suspicion);
     // Only now, because a retry may replace a copy without preserving it.

@@ -5,7 +5,8 @@ import java.util.OptionalLong;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /** Dispatches the requests of other replicas that are not part of Raft. */
-record ReplicaRequests(RatisLog log, Replica replica, Scrub scrub, StoreCopies copies) {
+record ReplicaRequests(
+    RatisLog log, Replica replica, Scrub scrub, StoreCopies copies, SegmentRequests segments) {
   ByteString answer(ByteString request) throws IOException {
     if (log.isFenced()) {
       throw new IOException("the replica is fenced");
@@ -25,6 +26,12 @@ record ReplicaRequests(RatisLog log, Replica replica, Scrub scrub, StoreCopies c
       FollowerWatch watch = log.followerWatch();
       watch.fenceIfOutdated(watch.startedMember(), reached.getAsLong());
       return ByteString.EMPTY;
+    }
+    if (SegmentRequests.is(request)) {
+      if (log.divergence().isDisputed()) {
+        throw new IOException("the replica is disputed");
+      }
+      return segments.answer(request);
     }
     if (ReplicaComparison.is(request)) {
       return log.comparison().answer(request);

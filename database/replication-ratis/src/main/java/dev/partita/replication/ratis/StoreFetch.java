@@ -183,10 +183,14 @@ final class StoreFetch implements AutoCloseable {
    * Does not wait: one that is down or older at most causes another pass.
    */
   private void holdLogs() {
-    for (Member voter : others) {
+    holdLogs(node, groupId, others, new Request.Hold(copy.id(), copy.lastIndex()));
+  }
+
+  static void holdLogs(NodeParts node, int groupId, List<Member> voters, Request.Hold hold) {
+    for (Member voter : voters) {
       Thread.startVirtualThread(() -> {
         try (PeerClient client = new PeerClient(node, groupId, node.peers().resolve(voter))) {
-          client.ask(new Request.Hold(copy.id(), copy.lastIndex()).encode(), READ_TIMEOUT);
+          client.ask(hold.encode(), READ_TIMEOUT);
         } catch (IOException failed) {
           LOGGER.debug("Failed to have {} retain its log", voter, failed);
         }
@@ -234,13 +238,21 @@ final class StoreFetch implements AutoCloseable {
   }
 
   private ByteString read(Request.Read request) throws IOException {
+    return ask(node, source, request.encode(), need);
+  }
+
+  /** Repeats a request that fails for up to ten seconds. */
+  static ByteString ask(
+      NodeParts node, PeerClient source, ByteString request, SnapshotPasses.Need need)
+      throws IOException {
     long startNanos = node.clock().monotonicNanos();
     while (true) {
       need.checkCancelled();
       try {
-        return source.ask(request.encode(), READ_TIMEOUT);
+        return source.ask(request, READ_TIMEOUT);
       } catch (IOException failed) {
-        if (node.clock().monotonicNanos() - startNanos > READ_TIMEOUT.toNanos()) {
+        if (failed instanceof PeerClient.OlderPeerException
+            || node.clock().monotonicNanos() - startNanos > READ_TIMEOUT.toNanos()) {
           throw failed;
         }
         LockSupport.parkNanos(RETRY_NANOS);

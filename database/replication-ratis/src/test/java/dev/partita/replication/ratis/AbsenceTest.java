@@ -37,6 +37,12 @@ class AbsenceTest {
   private static final LogBudget BUDGET =
       new LogBudget(30, LogBudget.leastMemoryBytes(30), 1_024, Duration.ofHours(1), 1 << 30);
 
+  private static final int SMALL_VALUE_BYTES = 4_000;
+
+  /** Segments of 1 MiB, and a tail of half a segment. */
+  private static final LogBudget BUDGET_FOR_SMALL_ENTRIES =
+      new LogBudget(30, LogBudget.leastMemoryBytes(30), 512 << 10, Duration.ofHours(1), 1 << 30);
+
   @TempDir Path directory;
   private final List<Member> members = Ports.members(3);
   private final TestNetwork network = new TestNetwork(members);
@@ -44,12 +50,15 @@ class AbsenceTest {
   private final TestNode[] nodes = new TestNode[3];
   private final TestReplica[][] replicas = new TestReplica[3][];
   private int groups;
+  private LogBudget budget = BUDGET;
+  private long lentHeapBytes = LENT_HEAP_BYTES;
 
   private void start(int index) {
     Member self = members.get(index);
     TestNode node =
-        new TestNode(self, directory.resolve(self.id()), BUDGET, 2_000, new PeerSecurity.Plain());
-    node.node.lendToLogs(LENT_HEAP_BYTES);
+        new TestNode(self, directory.resolve(self.id()), budget, 2_000, new PeerSecurity.Plain());
+    node.node.lendToLogs(lentHeapBytes);
+    node.node.lendDiskToLogs(() -> true);
     nodes[index] = node;
     replicas[index] =
         IntStream.range(0, groups)
@@ -95,7 +104,11 @@ class AbsenceTest {
   }
 
   private void write(int group, int entries) {
-    byte[] value = new byte[VALUE_BYTES];
+    write(group, entries, VALUE_BYTES);
+  }
+
+  private void write(int group, int entries, int valueBytes) {
+    byte[] value = new byte[valueBytes];
     for (int done = 0; done < entries; ) {
       TestCluster.await(() -> running(group).stream().anyMatch(TestReplica::isLeading));
       for (TestReplica leader : running(group).stream().filter(TestReplica::isLeading).toList()) {
@@ -211,5 +224,44 @@ class AbsenceTest {
     inEachGroup(group -> write(group, missed));
     awaitLoans();
     returnAndCount(missed);
+  }
+
+  /** The heap is lent for 20 entries, so the missed ones are purged and kept as files. */
+  private void missSmallEntries(int groupCount, int stored, int missedEntries) {
+    budget = BUDGET_FOR_SMALL_ENTRIES;
+    lentHeapBytes = 20 * LogRetention.HEAP_BYTES_PER_ENTRY;
+    long last = fillAndLeave(groupCount, stored);
+    inEachGroup(group -> {
+      write(group, missedEntries, SMALL_VALUE_BYTES);
+      awaitPurged(group, last + missedEntries / 4);
+    });
+    long before = network.bytesTo(AWAY);
+    start(AWAY);
+    inEachGroup(this::awaitEqual);
+    long fetched = network.bytesTo(AWAY) - before + nodes[AWAY].node.downloadedBytes();
+    long missed = (long) groups * missedEntries * SMALL_VALUE_BYTES;
+    System.out.printf("%d groups, small entries: missed %d, fetched %d%n", groups, missed, fetched);
+    assertTrue(fetched >= missed && fetched <= 2 * missed, fetched + " for " + missed);
+    inEachGroup(group -> {
+      TestCluster.await(() -> replicas[AWAY][group].replacements() > 0);
+      assertEquals(
+          TestCluster.contents(replicas[0][group].store()),
+          TestCluster.contents(replicas[AWAY][group].store()));
+    });
+    TestCluster.await(() -> nodes[0].node.lentBytes() + nodes[1].node.lentBytes() == 0);
+  }
+
+  @Test
+  void smallEntriesBeyondTheHeapLoanAreReplayed() {
+    missSmallEntries(1, 260, 650);
+  }
+
+  /** Prints the counts, as above. */
+  @Tag("long")
+  @Execution(ExecutionMode.SAME_THREAD)
+  @ParameterizedTest
+  @CsvSource({"9, 80, 650", "30, 80, 650", "1, 2600, 6500"})
+  void aTenthOfTheStoreInSmallEntriesIsReplayed(int groupCount, int stored, int missed) {
+    missSmallEntries(groupCount, stored, missed);
   }
 }

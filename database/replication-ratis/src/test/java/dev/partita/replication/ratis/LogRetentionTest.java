@@ -83,6 +83,15 @@ class LogRetentionTest {
   }
 
   @Test
+  void aShortageOfHeapRecallsNoLoanThatTakesOnlyDiskSpace() {
+    Log purged = new Log();
+    assertTrue(retention.borrow(purged, new Loan(0, 1, 10)));
+    assertTrue(retention.borrow(new Log(), new Loan(ENTRIES, 1, 1_000_000)));
+    assertFalse(retention.borrow(new Log(), new Loan(ENTRIES, 1, 500_000)));
+    assertTrue(retention.isGranted(purged));
+  }
+
+  @Test
   void loansGiveWayLongBeforeWritesAreRefused() {
     Log log = new Log();
     freeBytes = 4 * WATERMARK + 500;

@@ -42,6 +42,13 @@ final class TestCluster implements AutoCloseable {
   private final int electionMillis;
   private final int founderCount;
   private volatile boolean isFounded;
+
+  /** Whether the nodes keep purged segments for a lagging voter. */
+  volatile boolean isDiskLent;
+
+  /** Runs for each node that starts. */
+  volatile Consumer<TestNode> beforeOpen = _ -> {};
+
   private final Map<Integer, TestNode> nodes = new TreeMap<>();
   private final Map<Integer, TestReplica> replicas = new TreeMap<>();
 
@@ -93,6 +100,8 @@ final class TestCluster implements AutoCloseable {
             new PeerSecurity.Plain(),
             peersOf(self));
     nodes.put(index, node);
+    node.node.lendDiskToLogs(() -> isDiskLent);
+    beforeOpen.accept(node);
     RatisLog log = node.node.open(GROUP, founders);
     opened.accept(log);
     TestReplica replica = new TestReplica(log);

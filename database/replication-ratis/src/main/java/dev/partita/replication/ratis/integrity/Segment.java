@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis.integrity;
 
+import dev.partita.base.Internal;
 import dev.partita.storage.DamagedFileException;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.Directories;
@@ -32,7 +33,12 @@ public record Segment(Path path, long first, long last) {
 
   /** The segments of the log in {@code directory}, oldest first. */
   public static List<Segment> list(Path directory) throws IOException {
-    Path files = directory.resolve("current");
+    return listFiles(directory.resolve("current"));
+  }
+
+  /** The segments that are directly in {@code files}, oldest first. */
+  @Internal
+  public static List<Segment> listFiles(Path files) throws IOException {
     List<Segment> segments = new ArrayList<>();
     for (String name : Files.isDirectory(files) ? Directories.names(files) : List.<String>of()) {
       Matcher parts = NAME.matcher(name);
