@@ -52,6 +52,9 @@ final class ReplicatedStores implements GroupStores {
   private static final long KEPT_BYTES = 1L << 30;
   private static final Duration KEPT_FOR = Duration.ofHours(4);
 
+  /** An older build would neither use nor delete the purged segments of a log. */
+  private static final int PURGED_SEGMENTS_FORMAT = 12;
+
   /** Tests on starved machines may raise it. A shorter timeout would not outlast a read lease. */
   private final int electionMillis =
       Math.max(NodeSettings.ELECTION_MILLIS, Integer.getInteger("partita.test.election-millis", 0));
@@ -131,6 +134,7 @@ final class ReplicatedStores implements GroupStores {
             clock,
             fatalErrorHandler);
     node.lendToLogs(limits.memory.lentLogBytes() / limits.regions);
+    node.lendDiskToLogs(() -> directory.format() >= PURGED_SEGMENTS_FORMAT);
   }
 
   private LogBudget budget(int groups) {
