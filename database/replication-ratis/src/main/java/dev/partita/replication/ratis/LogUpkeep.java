@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -173,7 +174,7 @@ final class LogUpkeep implements LogRetention.Borrower {
   /** Links the segments through {@code limit} that a voter lacks, and returns how far to purge. */
   private long keepPurged(RaftMember member, List<Segment> segments, long limit) {
     Segment oldest = purged.oldest();
-    long needed = firstNeededIndex(member, oldest == null ? startIndex(member) : oldest.first());
+    long needed = firstReplayedIndex(member, oldest);
     if (oldest == null && (needed > limit || !node.retention().isDiskLent())) {
       return limit;
     }
@@ -182,6 +183,12 @@ final class LogUpkeep implements LogRetention.Borrower {
     purged.keep(needed, purging, replica.store().storedBytes());
     // Ratis may have closed another segment since they were listed.
     return purging.isEmpty() ? -1 : purging.getLast().last();
+  }
+
+  /** Unlike an append, a replay can do without the voter's last entry. */
+  private static long firstReplayedIndex(RaftMember member, @Nullable Segment oldestKept) {
+    long first = oldestKept == null ? startIndex(member) : oldestKept.first();
+    return firstNeededIndex(member, Math.max(0, first - 1));
   }
 
   private static long startIndex(RaftMember member) {
@@ -226,7 +233,7 @@ final class LogUpkeep implements LogRetention.Borrower {
 
   private boolean hasLoanEnded(RaftMember member) {
     Segment oldest = purged.oldest();
-    if (oldest != null && firstNeededIndex(member, oldest.first()) > oldest.last()) {
+    if (oldest != null && firstReplayedIndex(member, oldest) > oldest.last()) {
       return true;
     }
     return lentThrough >= 0

@@ -37,8 +37,6 @@ class AbsenceTest {
   private static final LogBudget BUDGET =
       new LogBudget(30, LogBudget.leastMemoryBytes(30), 1_024, Duration.ofHours(1), 1 << 30);
 
-  private static final int SMALL_VALUE_BYTES = 4_000;
-
   /** Segments of 1 MiB, and a tail of half a segment. */
   private static final LogBudget BUDGET_FOR_SMALL_ENTRIES =
       new LogBudget(30, LogBudget.leastMemoryBytes(30), 512 << 10, Duration.ofHours(1), 1 << 30);
@@ -143,8 +141,11 @@ class AbsenceTest {
     groups = groupCount;
     together(3, this::start);
     inEachGroup(group -> {
-      write(group, entries);
-      awaitEqual(group);
+      // In steps: a replica that fell behind the tail would install a snapshot, and hold the log.
+      for (int done = 0; done < entries; done += 4) {
+        write(group, Math.min(4, entries - done));
+        awaitEqual(group);
+      }
     });
     long last = raftLog(replicas[AWAY][0]).getNextIndex() - 1;
     inEachGroup(this::awaitKnownCommit);
@@ -227,19 +228,19 @@ class AbsenceTest {
   }
 
   /** The heap is lent for 20 entries, so the missed ones are purged and kept as files. */
-  private void missSmallEntries(int groupCount, int stored, int missedEntries) {
+  private void missSmallEntries(int groupCount, int stored, int missedEntries, int valueBytes) {
     budget = BUDGET_FOR_SMALL_ENTRIES;
     lentHeapBytes = 20 * LogRetention.HEAP_BYTES_PER_ENTRY;
     long last = fillAndLeave(groupCount, stored);
     inEachGroup(group -> {
-      write(group, missedEntries, SMALL_VALUE_BYTES);
+      write(group, missedEntries, valueBytes);
       awaitPurged(group, last + missedEntries / 4);
     });
     long before = network.bytesTo(AWAY);
     start(AWAY);
     inEachGroup(this::awaitEqual);
     long fetched = network.bytesTo(AWAY) - before + nodes[AWAY].node.downloadedBytes();
-    long missed = (long) groups * missedEntries * SMALL_VALUE_BYTES;
+    long missed = (long) groups * missedEntries * valueBytes;
     System.out.printf("%d groups, small entries: missed %d, fetched %d%n", groups, missed, fetched);
     assertTrue(fetched >= missed && fetched <= 2 * missed, fetched + " for " + missed);
     inEachGroup(group -> {
@@ -253,15 +254,15 @@ class AbsenceTest {
 
   @Test
   void smallEntriesBeyondTheHeapLoanAreReplayed() {
-    missSmallEntries(1, 260, 650);
+    missSmallEntries(1, 260, 650, 4_000);
   }
 
   /** Prints the counts, as above. */
   @Tag("long")
   @Execution(ExecutionMode.SAME_THREAD)
   @ParameterizedTest
-  @CsvSource({"9, 80, 650", "30, 80, 650", "1, 2600, 6500"})
+  @CsvSource({"9, 60, 130", "1, 2600, 1300", "30, 60, 130"})
   void aTenthOfTheStoreInSmallEntriesIsReplayed(int groupCount, int stored, int missed) {
-    missSmallEntries(groupCount, stored, missed);
+    missSmallEntries(groupCount, stored, missed, 20_000);
   }
 }

@@ -9,6 +9,8 @@ import dev.partita.replication.AppendOutcome;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ratis.comparison.ComparisonResult.Outcome;
+import dev.partita.replication.ratis.integrity.Fault;
+import dev.partita.replication.ratis.integrity.Quarantine;
 import dev.partita.replication.ratis.integrity.Segment;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSet;
@@ -58,10 +60,13 @@ class LogCatchUpTest {
   void fillAndLeave() {
     cluster = new TestCluster(4, 3, directory, BUDGET, 2_000);
     cluster.isDiskLent = true;
-    write(STORED_ENTRIES);
-    cluster.awaitEqualPositions();
+    writeToAll(STORED_ENTRIES);
     away = (cluster.leaderIndex() + 1) % 3;
     others = List.of((away + 1) % 3, (away + 2) % 3);
+    leave();
+  }
+
+  private void leave() {
     left = member(away).lastEntry();
     for (int other : others) {
       TestCluster.await(() ->
@@ -78,6 +83,14 @@ class LogCatchUpTest {
 
   private RaftMember member(int node) {
     return Objects.requireNonNull(cluster.replica(node).log.leadership().member());
+  }
+
+  /** Waits for each entry, because a replica that fell behind would have the logs held back. */
+  private void writeToAll(int entries) {
+    for (int entry = 0; entry < entries; entry++) {
+      put(ENTRY_BYTES);
+      cluster.awaitEqualPositions();
+    }
   }
 
   private void write(int entries) {
@@ -114,7 +127,7 @@ class LogCatchUpTest {
 
   /** Writes until both peers keep three segments that their logs no longer have. */
   private void miss() {
-    write(30);
+    writeToAll(30);
     for (int other : others) {
       TestCluster.await(() ->
           kept(other).size() >= 3
@@ -212,6 +225,38 @@ class LogCatchUpTest {
       put(100);
     }
     assertReplays();
+  }
+
+  /** As after a power loss, which the log survives, but not the newest commit index. */
+  @Test
+  void theReplicasOwnLogFillsTheGapBeforeTheKeptSegments() throws IOException {
+    Path record = cluster.directory(away).resolve("replicas/3");
+    Path store = cluster.directory(away).resolve("groups/3");
+    byte[] oldRecord = Files.readAllBytes(record);
+    Quarantine.link(store, directory.resolve("old"));
+    cluster.beforeOpen = node -> node.node.useBudget(BUDGET, TestNode.BUDGET);
+    comeBack();
+    writeToAll(12);
+    leave();
+    Files.write(record, oldRecord);
+    RaftFiles.delete(store);
+    Files.move(directory.resolve("old"), store);
+    miss();
+    comeBack();
+    assertReplays();
+  }
+
+  @Test
+  void aRebuiltHolderKeepsNoSegmentsNotEvenInItsQuarantine() {
+    miss();
+    int holder = others.getFirst();
+    RatisLog log = cluster.replica(holder).log;
+    log.repair().fence(Fault.ofStore("a test says so"));
+    TestCluster.await(() -> log.health().repairs() > 0);
+    assertEquals(List.of(), kept(holder));
+    Path quarantined = Tampering.quarantine(cluster, holder).resolve("1/log");
+    assertTrue(Files.exists(quarantined));
+    assertFalse(Files.exists(PurgedSegments.directoryIn(quarantined)));
   }
 
   @Test
