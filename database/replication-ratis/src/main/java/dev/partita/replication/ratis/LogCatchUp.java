@@ -103,8 +103,10 @@ final class LogCatchUp {
   }
 
   private void report(String reason) {
-    if (!reason.equals(reported)) {
-      reported = reason;
+    // Each failed copy is followed by another attempt, in which only indexes and sizes differ.
+    String kind = reason.replaceAll("\\d+", "");
+    if (!kind.equals(reported)) {
+      reported = kind;
       LOGGER.warn(
           "group {}: copying a whole store, because the missed log cannot be replayed: {}",
           groupId,

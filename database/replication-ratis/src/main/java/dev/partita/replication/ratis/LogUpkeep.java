@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Flushes a replica's store and purges the log before it, except for a tail that is bounded in
  * bytes, entries and age, and for what a lagging voter lacks, as far as {@link LogRetention}
- * allows: in the log, or else as {@link PurgedSegments}. Followers retain that too, because any of them may lead when the voter returns.
+ * allows: in the log, or else as {@link PurgedSegments}. Followers retain that too, because any of
+ * them may lead when the voter returns.
  */
 final class LogUpkeep implements LogRetention.Borrower {
   private static final Logger LOGGER = LoggerFactory.getLogger(LogUpkeep.class);
@@ -196,8 +197,9 @@ final class LogUpkeep implements LogRetention.Borrower {
   }
 
   /**
-   * The oldest entry since {@code first} from which another voter can continue; the maximum if there is none. That is
-   * its last committed one, which no leader replaces, and which the next append must name.
+   * The oldest entry since {@code first} from which another voter can continue; the maximum if
+   * there is none. That is its last committed one, which no leader replaces, and which the next
+   * append must name.
    */
   private static long firstNeededIndex(RaftMember member, long first) {
     return member.division.getRaftConf().getAllPeers().stream()

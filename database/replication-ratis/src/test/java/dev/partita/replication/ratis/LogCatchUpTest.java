@@ -301,7 +301,8 @@ class LogCatchUpTest {
     change.put(ColumnFamily.META, RaftPosition.key(), new RaftPosition(diverged, 0).encode());
     Tampering.write(cluster, away, change);
     RatisLog log = comeBack();
-    TestCluster.await(() -> log.divergence().isHalted() || cluster.replica(away).replacements() > 0);
+    TestCluster.await(
+        () -> log.divergence().isHalted() || cluster.replica(away).replacements() > 0);
     assertEquals(0, cluster.replica(away).replacements());
     assertTrue(cluster.node(away).node.downloadedBytes() > STORED_BYTES);
   }
@@ -368,8 +369,9 @@ class LogCatchUpTest {
     RatisLog log = comeBackAndPause();
     cluster.node(away).setFreeBytes(60 << 20);
     isPaused = false;
-    TestCluster.await(() -> SnapshotProgress.of(log) instanceof SnapshotProgress progress
-        && progress.obstacle() != null);
+    TestCluster.await(() ->
+        SnapshotProgress.of(log) instanceof SnapshotProgress progress
+            && progress.obstacle() != null);
     assertEquals(0, cluster.replica(away).replacements());
     // Room for the log, but not for a store.
     cluster.node(away).setFreeBytes(84 << 20);
