@@ -369,9 +369,10 @@ class LogCatchUpTest {
     RatisLog log = comeBackAndPause();
     cluster.node(away).setFreeBytes(60 << 20);
     isPaused = false;
-    TestCluster.await(() ->
-        SnapshotProgress.of(log) instanceof SnapshotProgress progress
-            && progress.obstacle() != null);
+    TestCluster.await(() -> {
+      SnapshotProgress progress = SnapshotProgress.of(log);
+      return progress != null && progress.obstacle() != null;
+    });
     assertEquals(0, cluster.replica(away).replacements());
     // Room for the log, but not for a store.
     cluster.node(away).setFreeBytes(84 << 20);
