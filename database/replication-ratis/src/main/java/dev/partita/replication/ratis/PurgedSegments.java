@@ -21,6 +21,12 @@ import org.slf4j.LoggerFactory;
 final class PurgedSegments implements LogRetention.Borrower {
   private static final Logger LOGGER = LoggerFactory.getLogger(PurgedSegments.class);
 
+  /** A kept segment takes about as much heap as this many entries of a log. */
+  private static final long ENTRIES_PER_SEGMENT = 2;
+
+  /** These fit in the replica's own share of the heap. */
+  private static final int UNCHARGED_SEGMENTS = 64;
+
   private final LogRetention retention;
   private final int groupId;
   private final Path directory;
@@ -126,10 +132,11 @@ final class PurgedSegments implements LogRetention.Borrower {
 
   /** Deletes the segments unless their loan is granted again. */
   synchronized void renew(long storeBytes) {
+    long entries = ENTRIES_PER_SEGMENT * Math.max(0, kept.size() - UNCHARGED_SEGMENTS);
     if (kept.isEmpty()) {
       retention.repay(this);
-    } else if (!retention.borrow(this, new LogRetention.Loan(0, bytes, storeBytes))) {
-      drop("the disk is short of space, or a snapshot is cheaper");
+    } else if (!retention.borrow(this, new LogRetention.Loan(entries, bytes, storeBytes))) {
+      drop("disk space or heap is short, or a snapshot is cheaper");
     }
   }
 

@@ -26,7 +26,7 @@ final class Nodes {
   static final int MAX = 5;
   static final int MEMORY_MEBIBYTES = 512;
 
-  private static final Pattern SNAPSHOT_PASS = Pattern.compile("pass \\d+, (\\d+) MiB missing");
+  private static final Pattern SNAPSHOT_PASS = Pattern.compile("(\\d+) MiB (?:missing|of log from node)");
 
   private final ChildProcesses processes;
   private final String launcher;
@@ -177,7 +177,7 @@ final class Nodes {
         .toList();
   }
 
-  /** What all passes of snapshots have set out to fetch, which only the nodes' output tells. */
+  /** What all snapshots and replays have set out to fetch, which only the nodes' output tells. */
   long snapshotBytes() throws IOException {
     long mebibytes = 0;
     try (var logs = Files.newDirectoryStream(processes.directory(), "n*.log")) {
