@@ -26,7 +26,8 @@ final class Nodes {
   static final int MAX = 5;
   static final int MEMORY_MEBIBYTES = 512;
 
-  private static final Pattern SNAPSHOT_PASS = Pattern.compile("(\\d+) MiB (?:missing|of log from node)");
+  private static final Pattern SNAPSHOT_PASS =
+      Pattern.compile("(\\d+) MiB (?:missing|of log from node)");
 
   private final ChildProcesses processes;
   private final String launcher;
