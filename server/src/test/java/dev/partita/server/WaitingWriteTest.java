@@ -99,7 +99,7 @@ class WaitingWriteTest {
   void theLargestBatchOfStatementsNeedsNoMoreThanTheLargestBody() {
     String statements = String.join(",", Collections.nCopies(25, STATEMENT));
     String batch = "{'Statements':[" + statements + "]}";
-    freeBytes = (16 << 20) - batch.length();
+    freeBytes = (16L << 20) - batch.length();
     send("BatchExecuteStatement", batch);
     assertEquals(1, waiting.size());
   }
