@@ -28,9 +28,10 @@ final class SegmentCache {
    */
   static void evictIfLagging(RaftServer.Division division) {
     long oldest = division.getInfo().getLastAppliedIndex();
-    long[] followers = division.getInfo().getFollowerNextIndices();
-    for (long next : followers == null ? new long[0] : followers) {
-      oldest = Math.min(oldest, next);
+    // The next index of an absent follower advances with each failed request.
+    long[] followers = division.getInfo().getFollowerMatchIndices();
+    for (long match : followers == null ? new long[0] : followers) {
+      oldest = Math.min(oldest, match + 1);
     }
     if (division.getRaftLog().getFlushIndex() - oldest > LAG_ENTRIES) {
       ((AwaitToRun) read(division.getRaftLog(), "cacheEviction")).signal();
