@@ -68,7 +68,7 @@ final class ItemWriter implements ItemVisitor {
     if (inSet) {
       json.value(source, offset, length);
     } else {
-      json.open(STRING).value(source, offset, length).endObject();
+      json.stringAttribute(source, offset, length);
     }
   }
 

@@ -33,6 +33,11 @@ final class JsonWriter {
   private static final long QUOTES = 0x2222_2222_2222_2222L;
   private static final long BACKSLASHES = 0x5C5C_5C5C_5C5C_5C5CL;
 
+  /** The bytes of <code>{"S":"</code>, the first one lowest. */
+  private static final long STRING_PREFIX = 0x223A_2253_227BL;
+
+  private static final int STRING_PREFIX_BYTES = 6;
+
   private static final int SPILL_BYTES = 64 << 10;
   private static final int CHUNK_BYTES = 1 << 20;
 
@@ -116,6 +121,9 @@ final class JsonWriter {
 
   /** Like {@link #name(String)}, for UTF-8 bytes. */
   JsonWriter name(byte[] source, int offset, int length) {
+    if (tryPlain('"', 1, source, offset, length, ':')) {
+      return this;
+    }
     separate();
     quote(source, offset, length);
     return put(':');
@@ -132,6 +140,54 @@ final class JsonWriter {
     separate();
     quote(source, offset, length);
     return this;
+  }
+
+  /** Writes the attribute value {@code {"S":"text"}}, for UTF-8 bytes. */
+  void stringAttribute(byte[] source, int offset, int length) {
+    if (!tryPlain(STRING_PREFIX, STRING_PREFIX_BYTES, source, offset, length, '}')) {
+      startObject().name("S").value(source, offset, length).endObject();
+    }
+  }
+
+  /**
+   * Writes a comma if needed, {@code prefix}, the text, a quote and {@code last}, in one pass and
+   * eight bytes at a time. Writes nothing and returns false if the text must be escaped, or the
+   * array must grow.
+   */
+  private boolean tryPlain(
+      long prefix, int prefixBytes, byte[] source, int offset, int length, char last) {
+    byte[] out = bytes;
+    int at = size;
+    int end = offset + length;
+    if (at == 0 || end < Long.BYTES || out.length - at - 3 * Long.BYTES < length) {
+      return false;
+    }
+    if (needsComma(out[at - 1])) {
+      out[at++] = ',';
+    }
+    LONGS.set(out, at, prefix);
+    at += prefixBytes;
+    int position = offset;
+    for (; end - position >= Long.BYTES; position += Long.BYTES, at += Long.BYTES) {
+      long eight = (long) LONGS.get(source, position);
+      if (mustEscape(eight)) {
+        return false;
+      }
+      LONGS.set(out, at, eight);
+    }
+    int restBits = (end - position) * Byte.SIZE;
+    if (restBits > 0) {
+      long rest = (long) LONGS.get(source, end - Long.BYTES) >>> (Long.SIZE - restBits);
+      if (mustEscape(rest | (HIGH_BITS << restBits))) {
+        return false;
+      }
+      LONGS.set(out, at, rest);
+      at += end - position;
+    }
+    out[at] = '"';
+    out[at + 1] = (byte) last;
+    size = at + 2;
+    return true;
   }
 
   JsonWriter value(boolean value) {
@@ -153,11 +209,14 @@ final class JsonWriter {
   /** Writes bytes as base 64. */
   JsonWriter base64(byte[] source, int offset, int length) {
     separate();
-    // The JDK's encoder needs whole arrays, but uses vector instructions.
-    byte[] text = Base64.getEncoder().encode(Arrays.copyOfRange(source, offset, offset + length));
-    put('"');
-    copy(text, 0, text.length);
-    return put('"');
+    // The JDK's encoder cannot write at an offset, but uses vector instructions.
+    byte[] text = Base64.getEncoder().encode(ByteBuffer.wrap(source, offset, length)).array();
+    reserve(text.length + 2);
+    bytes[size] = '"';
+    System.arraycopy(text, 0, bytes, size + 1, text.length);
+    size += text.length + 2;
+    bytes[size - 1] = '"';
+    return this;
   }
 
   JsonWriter member(String name, @Nullable String value) {
@@ -186,12 +245,13 @@ final class JsonWriter {
 
   /** Writes a comma, unless this is the first element or the value of a member. */
   private void separate() {
-    if (size > 0) {
-      byte last = bytes[size - 1];
-      if (last != '{' && last != '[' && last != ':') {
-        put(',');
-      }
+    if (size > 0 && needsComma(bytes[size - 1])) {
+      put(',');
     }
+  }
+
+  private static boolean needsComma(byte last) {
+    return last != '{' && last != '[' && last != ':';
   }
 
   private JsonWriter put(char ascii) {

@@ -5,6 +5,7 @@ import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.Cursor;
 import dev.partita.storage.Direction;
 import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -22,6 +23,10 @@ final class RocksDbCursor implements Cursor {
   /** A first step that takes longer moves the {@linkplain QueueHeads head of a queue}. */
   private static final long HEAD_NANOS_MAX = 20_000;
 
+  /** Up to this length, a second copy is cheaper than an array that native code allocates. */
+  private static final int SCRATCH_BYTES = 512;
+
+  private final byte[] scratch = new byte[SCRATCH_BYTES];
   private final RocksDbStore store;
   private final ColumnFamily family;
   private final Leases leases;
@@ -131,14 +136,16 @@ final class RocksDbCursor implements Cursor {
   @Override
   public byte[] key() {
     checkValid();
-    key = iterator.key();
+    int length = iterator.key(scratch);
+    key = length <= SCRATCH_BYTES ? Arrays.copyOf(scratch, length) : iterator.key();
     return key;
   }
 
   @Override
   public byte[] value() {
     checkValid();
-    return iterator.value();
+    int length = iterator.value(scratch);
+    return length <= SCRATCH_BYTES ? Arrays.copyOf(scratch, length) : iterator.value();
   }
 
   @Override
