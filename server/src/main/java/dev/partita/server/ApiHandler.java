@@ -90,6 +90,11 @@ final class ApiHandler implements RequestHandler {
     public boolean charge(long bytes) {
       return responder.borrow(bytes);
     }
+
+    @Override
+    public void proceed(Runnable stage) {
+      responder.proceed(stage);
+    }
   }
 
   private record ApiAnswer(WireResponseSource source) implements ResponseSource {

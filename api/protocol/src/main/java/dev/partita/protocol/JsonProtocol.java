@@ -17,7 +17,6 @@ import dev.partita.protocol.binding.TableNames;
 import dev.partita.protocol.encoding.ErrorEncoder;
 import dev.partita.protocol.encoding.ResponseEncoder;
 import dev.partita.protocol.encoding.RetainedBytes;
-import dev.partita.protocol.json.MemoryBudget;
 import dev.partita.protocol.json.RequestReader;
 import dev.partita.protocol.shape.ApiModel;
 import dev.partita.protocol.validation.ConstraintChecker;
@@ -123,27 +122,32 @@ public final class JsonProtocol implements WireHandler {
     ApiCallback answer = observed == null ? plain : observed;
     try {
       execute(context, request, names, callback, answer);
-    } catch (ApiException refused) {
-      answer.failed(refused.error());
-    } catch (RuntimeException defect) {
-      LOGGER.error(
-          "Request failed target={} requestId={}", request.target(), context.requestId(), defect);
-      answer.failed(internalError());
+    } catch (RuntimeException failure) {
+      answer.failed(errorOf(failure, context, request.target()));
     }
+  }
+
+  private static ApiError errorOf(
+      RuntimeException failure, RequestContext context, @Nullable String target) {
+    if (failure instanceof ApiException refused) {
+      return refused.error();
+    }
+    LOGGER.error("Request failed target={} requestId={}", target, context.requestId(), failure);
+    return internalError();
   }
 
   private void execute(
       RequestContext context,
       WireRequest request,
       TableNames names,
-      MemoryBudget budget,
+      WireCallback callback,
       ApiCallback answer) {
     String target = request.target();
     RequestBindings.Bound operation = target == null ? null : operationsByTarget.get(target);
     if (operation == null) {
       throw unknownOperation(target, request.body());
     }
-    RequestReader.Result result = reader.read(request.body(), operation.input(), budget);
+    RequestReader.Result result = reader.read(request.body(), operation.input(), callback);
     ConstraintChecker.check(result.input(), result.problems());
     ApiRequest typed = operation.binding().bind(result.input(), names);
     ApiRequest checked = RequestChecks.check(typed, names, result.problems());
@@ -153,7 +157,7 @@ public final class JsonProtocol implements WireHandler {
       checked = other.withTables(members.tables());
     } else {
       checked = EncodedItems.of(checked);
-      EncodedItems.chargeStatements(checked, request.body().length, budget);
+      EncodedItems.chargeStatements(checked, request.body().length, callback);
     }
     if (request.toleratedIndexes() != null) {
       checked = tolerating(checked, request.toleratedIndexes());
@@ -165,7 +169,14 @@ public final class JsonProtocol implements WireHandler {
     if (observer != null && answer instanceof RequestObserver.Observation observation) {
       observation.bound(sent, checked);
     }
-    database.execute(sent, checked, answer);
+    ApiRequest ready = checked;
+    callback.proceed(() -> {
+      try {
+        database.execute(sent, ready, answer);
+      } catch (RuntimeException failure) {
+        answer.failed(errorOf(failure, context, target));
+      }
+    });
   }
 
   private static ApiRequest tolerating(ApiRequest request, String header) {

@@ -1,5 +1,6 @@
 package dev.partita.protocol;
 
+import dev.partita.base.Internal;
 import dev.partita.protocol.json.MemoryBudget;
 
 /** Receives the response to a {@link WireRequest}. Called once, on any thread. */
@@ -17,6 +18,12 @@ public interface WireCallback extends MemoryBudget {
   @Override
   default boolean charge(long bytes) {
     return true;
+  }
+
+  /** Runs the request's next stage on the calling thread: at once, or with those of others. */
+  @Internal
+  default void proceed(Runnable stage) {
+    stage.run();
   }
 
   /** Where a request comes from. */

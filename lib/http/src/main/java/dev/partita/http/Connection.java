@@ -201,7 +201,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (closed) {
       forget(exchange);
     } else if (exchange == first) {
-      advance();
+      loop.stages().proceed(this::advance);
     }
   }
 

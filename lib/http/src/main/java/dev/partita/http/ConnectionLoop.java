@@ -63,6 +63,7 @@ final class ConnectionLoop {
   private final AtomicReference<@Nullable Exchange> delivered = new AtomicReference<>();
   private final Runnable takeOver = this::takeOver;
   private final FlushBatch flushes;
+  private final Stages stages;
   private final AtomicInteger requestsInFlight = new AtomicInteger();
   private final AtomicInteger bursts = new AtomicInteger();
   private final AtomicLong refusals = new AtomicLong();
@@ -96,6 +97,7 @@ final class ConnectionLoop {
     this.secure = secure;
     this.eventLoop = eventLoop;
     this.flushes = new FlushBatch(eventLoop);
+    this.stages = new Stages(flushes);
     this.configuration = configuration;
     this.handler = handler;
     this.errorPages = errorPages;
@@ -233,8 +235,9 @@ final class ConnectionLoop {
         Math.min(LINGER_MILLIS_MAX, configuration.requestTimeout().toMillis()), tickMillis);
   }
 
+  /** Whether responses are written in a burst that ends with {@link FlushBatch#flush}. */
   boolean isTakingOver() {
-    return takingOver;
+    return takingOver || stages.isRunning();
   }
 
   boolean isClosing() {
@@ -305,6 +308,10 @@ final class ConnectionLoop {
       takingOver = false;
       flushes.flush();
     }
+  }
+
+  Stages stages() {
+    return stages;
   }
 
   FlushBatch flushes() {

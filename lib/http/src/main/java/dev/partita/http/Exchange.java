@@ -144,6 +144,30 @@ final class Exchange implements Responder {
   }
 
   @Override
+  public void proceed(Runnable stage) {
+    ConnectionLoop loop = connection.loop();
+    if (loop.eventLoop().inEventLoop()) {
+      loop.stages().proceed(() -> runGuarded(stage));
+    } else {
+      stage.run();
+    }
+  }
+
+  private void runGuarded(Runnable stage) {
+    try {
+      stage.run();
+    } catch (RuntimeException | Error e) {
+      failed(e);
+    }
+  }
+
+  /** Called when the handler has thrown. */
+  void failed(Throwable failure) {
+    LOGGER.error("A request failed unexpectedly: request={}", id.text(), failure);
+    respondOnce(connection.loop().errorPages()::internalError);
+  }
+
+  @Override
   public boolean borrow(long bytes) {
     if (!connection.loop().sharedBudget().lend(bytes)) {
       return false;

@@ -1,12 +1,10 @@
 package dev.partita.http;
 
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Passes the complete requests of one event loop to the handler: small ones at once, large ones on
- * the {@link LargeBodyThreads}.
+ * Passes the complete requests of one event loop to the handler: small ones in {@link Stages},
+ * large ones on the {@link LargeBodyThreads}.
  *
  * <p>Those in between, such as batches, are cheapest on the event loop, but a burst of them would
  * keep it from its sockets for milliseconds. While the loop also serves small requests, they become
@@ -24,7 +22,6 @@ final class RequestDispatcher {
   /** A pass is counted from this request on, so that short ones need no task to end them. */
   private static final int UNCOUNTED_MAX = IMMEDIATE_PER_PASS_MAX / 2;
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(RequestDispatcher.class);
   private static final long SLICE_NANOS = 150_000;
 
   /**
@@ -73,7 +70,11 @@ final class RequestDispatcher {
     } else {
       weightSinceSlice += isSmall ? 1 : 0;
       countInPass(1 + WaitingRequests.weight(body));
-      call(exchange, body);
+      if (isSmall) {
+        loop.stages().begin(() -> call(exchange, body));
+      } else {
+        call(exchange, body);
+      }
     }
   }
 
@@ -110,6 +111,8 @@ final class RequestDispatcher {
 
   private void runSlice() {
     try {
+      // Staged requests are older.
+      loop.flushes().flush();
       waiting.serve(SLICE_NANOS + weightSinceSlice * SLICE_NANOS_PER_WEIGHT, this::callUnlessGone);
     } finally {
       isScheduled = false;
@@ -135,8 +138,7 @@ final class RequestDispatcher {
     try {
       loop.handler().handle(exchange.request(body), exchange);
     } catch (RuntimeException | Error e) {
-      LOGGER.error("A request failed unexpectedly: request={}", exchange.id().text(), e);
-      exchange.respondOnce(loop.errorPages()::internalError);
+      exchange.failed(e);
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.partita.http;
 
+import dev.partita.base.Internal;
+
 /** Receives the response to one request. */
 public interface Responder {
 
@@ -28,5 +30,14 @@ public interface Responder {
    */
   default boolean borrow(long bytes) {
     return true;
+  }
+
+  /**
+   * Runs the handler's next stage on the calling thread: at once, or after other requests have
+   * passed the present stage, which keeps its code in the processor's caches.
+   */
+  @Internal
+  default void proceed(Runnable stage) {
+    stage.run();
   }
 }

@@ -120,7 +120,7 @@ public final class Gate {
         && request.path().equals(METRICS_PATH)) {
       routes.handle(request, source -> responder.respond(() -> withMetrics(source.produce())));
     } else {
-      routes.handle(request, responder);
+      responder.proceed(() -> routes.handle(request, responder));
     }
   }
 
