@@ -74,10 +74,15 @@ final class EncodedItems {
     return parameters == null ? 0 : parameters.stream().mapToLong(ItemSizes::of).sum();
   }
 
+  @SuppressWarnings("ReferenceEquality") // a small item is its own compact form
   private static PutItemRequest of(PutItemRequest put) {
+    Item compact = put.item().compact();
+    if (compact == put.item()) {
+      return put;
+    }
     return new PutItemRequest(
         put.tableName(),
-        put.item().compact(),
+        compact,
         put.expected(),
         put.conditionalOperator(),
         put.conditionExpression(),

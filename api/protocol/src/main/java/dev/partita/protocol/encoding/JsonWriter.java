@@ -53,6 +53,11 @@ final class JsonWriter {
     bytes = new byte[capacity];
   }
 
+  /** The length of the text, unless it is so long that it was spilled or divided. */
+  int size() {
+    return size;
+  }
+
   /** A copy of the text so far. */
   byte[] toBytes() {
     if (chunks == null) {

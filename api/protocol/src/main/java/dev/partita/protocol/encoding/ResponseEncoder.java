@@ -36,6 +36,8 @@ public final class ResponseEncoder {
   private static final byte[] EMPTY_OBJECT = {'{', '}'};
   private static final int CAPACITY_INITIAL = 512;
   private static final int EXPECTED_BYTES_MAX = 4 << 20;
+  private static final double EXPANSION_MAX = 3;
+  private static final double MARGIN = 1.06;
 
   private final TableNames names;
   private final JsonWriter json = new JsonWriter(CAPACITY_INITIAL);
@@ -107,6 +109,9 @@ public final class ResponseEncoder {
       @Nullable Item item,
       @Nullable ConsumedCapacity consumed,
       @Nullable ItemCollectionMetrics metrics) {
+    if (item != null) {
+      json.reserve(2 * item.retainedBytes());
+    }
     json.startObject();
     itemMember(name, item);
     capacity.member(consumed);
@@ -140,8 +145,7 @@ public final class ResponseEncoder {
       @Nullable ConsumedCapacity consumed) {
     json.startObject();
     if (found != null) {
-      json.reserve(expectedBytes(found));
-      itemList("Items", found);
+      pageItems(found);
     }
     json.member("Count", count).member("ScannedCount", scannedCount);
     itemMember("LastEvaluatedKey", lastKey);
@@ -149,13 +153,26 @@ public final class ResponseEncoder {
     return json.endObject().toBytes();
   }
 
-  /** Growing step by step would allocate three times the page. */
-  private static int expectedBytes(List<Item> found) {
-    long bytes = CAPACITY_INITIAL;
-    for (Item item : found) {
-      bytes += item.retainedBytes() * 3L / 2;
+  /** Growing step by step would allocate three times the page, so the first item sets the size. */
+  private void pageItems(List<Item> found) {
+    json.name("Items").startArray();
+    if (!found.isEmpty()) {
+      int start = json.size();
+      items.write(found.getFirst());
+      double expansion = (json.size() - start + 1.0) / (found.getFirst().retainedBytes() + 1);
+      List<Item> others = found.subList(1, found.size());
+      json.reserve(expectedBytes(others, Math.clamp(expansion, 1, EXPANSION_MAX)));
+      others.forEach(items::write);
     }
-    return (int) Math.min(bytes, EXPECTED_BYTES_MAX);
+    json.endArray();
+  }
+
+  private static int expectedBytes(List<Item> found, double expansion) {
+    long stored = 0;
+    for (Item item : found) {
+      stored += item.retainedBytes();
+    }
+    return (int) Math.min(CAPACITY_INITIAL + stored * expansion * MARGIN, EXPECTED_BYTES_MAX);
   }
 
   private byte[] batchGet(BatchGetItemResponse batch) {
