@@ -262,7 +262,7 @@ public final class ConstraintChecker {
 
   private void elements(Shape.Listing list, List<?> values, String path) {
     boolean nested = isNested(list.element());
-    boolean reported = false;
+    boolean isChecked = list.element().constrained();
     for (int index = 0; index < values.size(); index++) {
       Object element = values.get(index);
       if (element == null && path.equals("transactItems")) {
@@ -271,12 +271,12 @@ public final class ConstraintChecker {
         violate("null", path + "." + (index + 1) + ".member", Constraints.NOT_NULL);
       } else if (nested) {
         value(list.element(), element, path + "." + (index + 1) + ".", "member", false);
-      } else if (!reported && Constraints.broken(list.element(), element) != null) {
+      } else if (isChecked && Constraints.broken(list.element(), element) != null) {
         violate(
             ValueText.quoted(values),
             path,
             "Member must satisfy constraint: " + Constraints.rules(list.element()));
-        reported = true;
+        isChecked = false;
       }
     }
   }

@@ -17,9 +17,6 @@ import org.rocksdb.Snapshot;
 
 /** A {@link Cursor} on a RocksDB iterator. RocksDB enforces the bounds. */
 final class RocksDbCursor implements Cursor {
-  /** Later steps are not timed, so long scans do not pay for reading the clock. */
-  private static final int TIMED_STEPS = 16;
-
   /** A first step that takes longer moves the {@linkplain QueueHeads head of a queue}. */
   private static final long HEAD_NANOS_MAX = 20_000;
 
@@ -83,7 +80,7 @@ final class RocksDbCursor implements Cursor {
       options.setFillCache(false);
     }
     this.iterator = database.newIterator(handle, options);
-    this.timedSteps = TombstoneRuns.watches(family) ? TIMED_STEPS : 0;
+    this.timedSteps = store.tombstones.timedSteps(family);
     try {
       switch (direction) {
         case FORWARD -> beginForward(startInclusive, view.heads);

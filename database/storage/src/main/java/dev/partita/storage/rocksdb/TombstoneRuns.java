@@ -6,6 +6,7 @@ import dev.partita.storage.StoreClosedException;
 import dev.partita.storage.rocksdb.DeletedRanges.DeletedRange;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
@@ -38,6 +39,12 @@ final class TombstoneRuns {
   /** Limits this work to a tenth of the time. */
   private static final int PAUSE_FACTOR = 9;
 
+  /** Reading the clock takes a sixth as long as a step, so only a sample is timed. */
+  private static final int TIMED_STEPS = 16;
+
+  private static final int CURSORS_PER_SAMPLE = 5;
+
+  private final AtomicInteger cursors = new AtomicInteger();
   private final Clock clock;
   private final Path directory;
   private final RocksDB database;
@@ -73,6 +80,14 @@ final class TombstoneRuns {
     return family == ColumnFamily.ITEMS
         || family == ColumnFamily.LOCAL_INDEX_ROWS
         || family == ColumnFamily.EXPIRY;
+  }
+
+  /** How many steps a new cursor must time. The first one is always among them. */
+  int timedSteps(ColumnFamily family) {
+    if (!watches(family)) {
+      return 0;
+    }
+    return cursors.getAndIncrement() % CURSORS_PER_SAMPLE == 0 ? TIMED_STEPS : 1;
   }
 
   /** Whether a step of this duration should be reported. */
