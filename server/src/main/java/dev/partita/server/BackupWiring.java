@@ -13,6 +13,7 @@ import dev.partita.server.region.RegionSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Connects the backup features and Kinesis destinations to the engine of a node. */
@@ -61,6 +62,10 @@ record BackupWiring(
       host.useThreadsOf(account.pools());
     }
     host.share(shared.archiveReads(), shared.archiveHeap());
+    ClusterLink link = region.link();
+    if (link != null) {
+      host.compareStores(Objects.requireNonNull(configuration.cluster()).node(), link.network());
+    }
     host.start();
     shared.backups().put(basics.identity().region(), host);
     if (basics.identity().region().equals(shared.served().getFirst())) {

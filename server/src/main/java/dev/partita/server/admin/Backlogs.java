@@ -31,10 +31,26 @@ final class Backlogs {
   private record Source(ChangeConsumer consumer, Supplier<Map<String, Long>> agesMillis) {}
 
   private final List<Source> sources = new CopyOnWriteArrayList<>();
+  private volatile Supplier<@Nullable String> storeProblem = () -> null;
 
   /** Adds ages by table name; the greatest of each table counts. The supplier must not block. */
   void add(ChangeConsumer consumer, Supplier<Map<String, Long>> agesMillis) {
     sources.add(new Source(consumer, agesMillis));
+  }
+
+  /** Sets the source of {@link #storeProblem}, which must not block. */
+  void watchStore(Supplier<@Nullable String> problem) {
+    storeProblem = problem;
+  }
+
+  /** Why this node cannot use its object store; null if it can. */
+  @Nullable String storeProblem() {
+    return storeProblem.get();
+  }
+
+  /** The same for a cluster. Each line names its node. */
+  static List<String> storeProblems(Collection<NodeStatus> nodes) {
+    return nodes.stream().map(NodeStatus::storeProblem).filter(Objects::nonNull).toList();
   }
 
   /** One for each consumer of which this node knows an age; null if there are none. */
@@ -105,7 +121,17 @@ final class Backlogs {
 
   /** Adds no problems. Other faults keep their next step, since they may be the cause. */
   static ClusterVerdict judge(ClusterVerdict verdict, @Nullable List<Backlog> backlogs) {
-    List<String> remedies = stalled(backlogs).stream().map(Backlogs::remedy).toList();
+    return degrade(verdict, stalled(backlogs).stream().map(Backlogs::remedy).toList());
+  }
+
+  /** The same for {@link #storeProblems}, which stall backlogs. */
+  static ClusterVerdict judgeStores(ClusterVerdict verdict, List<String> problems) {
+    return problems.isEmpty()
+        ? verdict
+        : degrade(verdict, List.of("give all nodes the same object-store and archive-bucket"));
+  }
+
+  private static ClusterVerdict degrade(ClusterVerdict verdict, List<String> remedies) {
     if (remedies.isEmpty() || !verdict.verdict().equals("healthy")) {
       return verdict;
     }

@@ -88,6 +88,10 @@ public final class BackupRoutes implements AutoCloseable {
           BackupService service = host.serviceIfStarted();
           return service == null ? Map.of() : service.recoveryLagMillis(Backlogs.STALLED_MILLIS);
         });
+    backlogs.watchStore(() -> {
+      BackupService service = host.serviceIfStarted();
+      return service == null ? null : service.storeProblem();
+    });
   }
 
   private JsonRecord restoreMonitoring(Definitions present, AdminParameters given)

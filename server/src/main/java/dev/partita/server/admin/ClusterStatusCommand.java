@@ -164,7 +164,10 @@ final class ClusterStatusCommand implements AdminCommand.Action {
     ClusterVerdict withClocks = ClockVerdict.add(verdict, statuses.values());
     verdict = ignoresClocks ? verdict : withClocks;
     List<Backlog> backlogs = Backlogs.of(statuses.values());
-    verdict = ignoresBacklogs ? verdict : Backlogs.judge(verdict, backlogs);
+    List<String> stores = Backlogs.storeProblems(statuses.values());
+    if (!ignoresBacklogs) {
+      verdict = Backlogs.judge(Backlogs.judgeStores(verdict, stores), backlogs);
+    }
     String uncertainty = health.uncertainty();
     return new ClusterReport(
         parts.catalog().format(),
@@ -173,7 +176,8 @@ final class ClusterStatusCommand implements AdminCommand.Action {
         ofLeader,
         backlogs,
         verdict.verdict(),
-        Stream.concat(withClocks.problems().stream(), Backlogs.problems(backlogs).stream())
+        Stream.of(withClocks.problems(), stores, Backlogs.problems(backlogs))
+            .flatMap(List::stream)
             .toList(),
         verdict.nextStep(),
         uncertainty == null ? tolerance(replicas) : unknownTolerance(members, uncertainty));

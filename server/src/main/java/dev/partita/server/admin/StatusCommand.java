@@ -87,6 +87,7 @@ final class StatusCommand implements AdminCommand.Action {
         groups,
         place == null ? activity.get() : Activity.NONE,
         backlogs.here(),
+        backlogs.storeProblem(),
         /* tables= */ null,
         /* leaderActivity= */ null,
         Map.of());

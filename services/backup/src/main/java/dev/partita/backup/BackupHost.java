@@ -15,10 +15,15 @@ import dev.partita.backup.parts.PartHost;
 import dev.partita.backup.parts.PartReports;
 import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
+import dev.partita.backup.sharing.CheckedStores;
+import dev.partita.backup.sharing.StoreCheck;
+import dev.partita.backup.sharing.StoreProbes;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.backup.store.ParallelReads;
 import dev.partita.base.Internal;
+import dev.partita.base.NodeId;
 import dev.partita.base.Scheduler;
+import dev.partita.base.Transport;
 import dev.partita.base.retry.Backoff;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwners;
@@ -54,6 +59,7 @@ public final class BackupHost implements AutoCloseable {
   private volatile Pools pools = Pools.OWN;
   private volatile ParallelReads reads = new ParallelReads();
   private volatile HeapBudget heap = new HeapBudget();
+  private volatile @Nullable StoreProbes storeProbes;
   private @Nullable PartHost parts;
   private boolean closed;
 
@@ -131,6 +137,15 @@ public final class BackupHost implements AutoCloseable {
   public void share(ParallelReads readsOfNode, HeapBudget heapOfNode) {
     reads = readsOfNode;
     heap = heapOfNode;
+  }
+
+  /** Keeps this node from using another store than its peers. Call it before {@link #start}. */
+  @Internal
+  public void compareStores(NodeId self, Transport transport) {
+    StoreProbes own =
+        new StoreProbes(self, transport, engine.catalog(), () -> service().uncheckedArchive());
+    storeProbes = own;
+    own.listen();
   }
 
   /** Resumes stored work whenever this node leads the metadata group. */
@@ -227,10 +242,18 @@ public final class BackupHost implements AutoCloseable {
     }
     BackupService present = service;
     if (present == null) {
+      ObjectStores own = stores.get();
+      StoreProbes peers = storeProbes;
+      StoreCheck check =
+          peers == null
+              ? null
+              : new StoreCheck(peers, own.archive(), engine.catalog(), engine.clock());
       present =
           new BackupService(
               engine,
-              new ArchiveEncryption(engine, stores.get(), encryption),
+              new ArchiveEncryption(
+                  engine, check == null ? own : new CheckedStores(own, check), encryption),
+              check,
               extensions,
               owners,
               calls,

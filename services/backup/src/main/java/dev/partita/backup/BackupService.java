@@ -1,6 +1,7 @@
 package dev.partita.backup;
 
 import dev.partita.backup.archive.Archives;
+import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archiver.Archiver;
 import dev.partita.backup.disaster.Databases;
 import dev.partita.backup.encryption.ArchiveEncryption;
@@ -9,11 +10,14 @@ import dev.partita.backup.job.Job;
 import dev.partita.backup.job.JobType;
 import dev.partita.backup.job.Jobs;
 import dev.partita.backup.job.Records;
+import dev.partita.backup.job.Workers;
 import dev.partita.backup.owner.BackupCalls;
 import dev.partita.backup.owner.OwnerServices;
 import dev.partita.backup.parts.PartHost;
 import dev.partita.backup.pool.HeapBudget;
 import dev.partita.backup.pool.Pools;
+import dev.partita.backup.sharing.StoreCheck;
+import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.backup.store.ParallelReads;
 import dev.partita.base.Internal;
@@ -21,6 +25,7 @@ import dev.partita.base.ThreadScheduler;
 import dev.partita.engine.feed.Blocking;
 import dev.partita.engine.feed.TableFeed;
 import dev.partita.engine.metadata.MetadataLeadership;
+import dev.partita.engine.metadata.Subscription;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.owner.TableOwners;
 import dev.partita.engine.task.TaskRunner;
@@ -28,6 +33,7 @@ import dev.partita.engine.task.TaskSettings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -35,6 +41,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** Archives and jobs. Any node can read them; the metadata leader admits them. */
 public final class BackupService {
@@ -46,6 +53,7 @@ public final class BackupService {
   private static final int REQUESTS_MAX = 1_000;
   private static final long HANDOVER_MILLIS_MAX = 30_000;
   private static final long HANDOVER_POLL_MILLIS = 2;
+  private static final long STORE_REVIEW_MILLIS = 5_000;
 
   /** Work that may block. */
   public interface Call<T> {
@@ -54,6 +62,8 @@ public final class BackupService {
 
   private final EngineAccess engine;
   private final ArchiveEncryption stores;
+  private final @Nullable StoreCheck storeCheck;
+  private final @Nullable Workers storeReview;
   private final Archives archives;
   private final Databases databases;
   private final ParallelReads reads;
@@ -79,6 +89,7 @@ public final class BackupService {
   BackupService(
       EngineAccess engine,
       ArchiveEncryption stores,
+      @Nullable StoreCheck storeCheck,
       BackupHost.Extensions extensions,
       TableOwners owners,
       BackupCalls calls,
@@ -93,6 +104,8 @@ public final class BackupService {
     this.calls = calls;
     this.engine = engine;
     this.stores = stores;
+    this.storeCheck = storeCheck;
+    this.storeReview = storeCheck == null ? null : new Workers("store-check", 1);
     this.archives =
         new Archives(
             engine.systemTable(),
@@ -120,6 +133,30 @@ public final class BackupService {
     if (owners.isCluster()) {
       owned.start();
     }
+    if (storeReview != null) {
+      storeReview.ensure("review", () -> this::reviewStore);
+    }
+  }
+
+  /** Also on a node that owns no table, because an election may give it one. */
+  private long reviewStore() throws IOException {
+    boolean writesArchives =
+        engine.catalog().tables().values().stream()
+            .flatMap(table -> table.derived().subscriptions().stream())
+            .map(Subscription::kind)
+            .anyMatch(kind -> kind.equals(Recovery.KIND) || kind.equals(Archiver.BACKUP_KIND));
+    Objects.requireNonNull(storeCheck).review(writesArchives);
+    return STORE_REVIEW_MILLIS;
+  }
+
+  /** Why this node of a cluster cannot use its store; null if it can. Does not block. */
+  @Internal
+  public @Nullable String storeProblem() {
+    return storeCheck == null ? null : storeCheck.problem();
+  }
+
+  ObjectStore uncheckedArchive() {
+    return Objects.requireNonNull(storeCheck).archive();
   }
 
   /** The work of the present leadership. Waits while the runner is still starting it. */
@@ -294,6 +331,9 @@ public final class BackupService {
     requests.shutdownNow();
     runner.close();
     owned.close();
+    if (storeReview != null) {
+      storeReview.close();
+    }
     supervisor.close();
     stores.close();
   }

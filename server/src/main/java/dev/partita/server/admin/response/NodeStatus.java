@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param health null on a single server, and from a node that is too old to report it
  * @param activity of a single server
  * @param backlogs of the tables that the node owns and the partitions that it leads, or null
+ * @param storeProblem why a node of a cluster cannot use its object store, or null
  * @param tables null in a brief status, and if counting their items takes too long
  * @param leaderActivity only between the nodes of a cluster
  */
@@ -34,6 +35,7 @@ public record NodeStatus(
     List<ReplicaStatus> groups,
     @Inline Activity activity,
     @Nullable List<Backlog> backlogs,
+    @Nullable String storeProblem,
     @Nullable List<TableSummary> tables,
     @Name("Activity") @Nullable Activity leaderActivity,
     @Unknown Map<String, Object> unknown)
@@ -54,6 +56,7 @@ public record NodeStatus(
         groups,
         activity,
         backlogs,
+        storeProblem,
         next,
         leaderActivity,
         unknown);
@@ -74,6 +77,7 @@ public record NodeStatus(
         groups,
         activity,
         backlogs,
+        storeProblem,
         tables,
         next,
         unknown);

@@ -127,6 +127,12 @@ public final class Archives {
     return stores.archive().isLocal();
   }
 
+  /** See {@link ObjectStores#confirmShared}. */
+  @Internal
+  public void confirmShared() throws IOException {
+    stores.confirmShared();
+  }
+
   /** An archive of this database; null if there is none. */
   public @Nullable Manifest own(String id) throws IOException {
     ArchiveRecord record = records.find(id);

@@ -83,6 +83,7 @@ final class ArchiveWriter {
       long newest = copies.isEmpty() ? 0 : ArchiveFiles.version(copies.getLast());
       if (newest > record.version() + 1
           || (record.copy() != null && !copies.contains(record.copy()))) {
+        archives.confirmShared();
         Manifest stored = files().readManifest();
         record(timeline -> stored == null ? timeline : stored.timeline());
         interruption.report("the object store does not match the database's record of the archive");

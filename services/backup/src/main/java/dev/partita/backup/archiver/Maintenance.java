@@ -206,6 +206,7 @@ final class Maintenance implements Workers.Step {
   }
 
   private void reportDamage(ArchiveWriter writer, IOException damage) throws IOException {
+    archiver.archives().confirmShared();
     // Fails if the file is missing only because another leader has merged it.
     writer.record(UnaryOperator.identity());
     LOGGER.error("Archive {} is damaged: {}", id, damage.getMessage());

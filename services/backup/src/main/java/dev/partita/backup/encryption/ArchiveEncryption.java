@@ -10,6 +10,7 @@ import dev.partita.backup.store.ObjectStore;
 import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.backup.store.ObjectStores;
 import dev.partita.base.DurationHistogram.Bucket;
+import dev.partita.base.Internal;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.ApiException;
@@ -111,6 +112,18 @@ public final class ArchiveEncryption implements ObjectStores {
   @Override
   public void consult(History history) {
     stores.consult(history);
+  }
+
+  @Internal
+  @Override
+  public void checkShared() throws IOException {
+    stores.checkShared();
+  }
+
+  @Internal
+  @Override
+  public void confirmShared() throws IOException {
+    stores.confirmShared();
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.job.PermanentFailure;
+import dev.partita.backup.sharing.StrayStoreException;
 import dev.partita.backup.store.MissingFolderException;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.model.api.AnswerMembers;
@@ -41,13 +42,13 @@ public final class CreateBackup extends BackupOperation<CreateBackup.Request> {
         .add("BackupDetails", new BackupDescriptions(backup, service).details());
   }
 
-  /** A backup outlasts an outage of S3, but a missing folder returns only with an operator. */
+  /** A backup outlasts an outage of S3, but a missing or wrong folder needs an operator. */
   private static void checkFolder(BackupService service) throws IOException {
     if (service.stores().archive().isLocal()) {
       try {
         var _ = service.databases().list();
-      } catch (MissingFolderException missing) {
-        throw new PermanentFailure(String.valueOf(missing.getMessage()));
+      } catch (MissingFolderException | StrayStoreException wrong) {
+        throw new PermanentFailure(String.valueOf(wrong.getMessage()));
       }
     }
   }

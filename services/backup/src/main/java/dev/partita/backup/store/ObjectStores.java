@@ -4,7 +4,7 @@ import dev.partita.base.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The buckets that this server can reach. No method performs I/O. */
+/** The buckets that this server can reach. Only the checks of sharing perform I/O. */
 public interface ObjectStores extends AutoCloseable {
   /** A bucket as a request names it. */
   record Bucket(
@@ -30,6 +30,14 @@ public interface ObjectStores extends AutoCloseable {
   /** Keeps a store that creates the archive's bucket on demand from replacing a lost one. */
   @Internal
   default void consult(History history) {}
+
+  /** Throws unless the other nodes of a cluster have the same store. May block. */
+  @Internal
+  default void checkShared() throws IOException {}
+
+  /** The same without relying on an earlier check. Call it before a file is declared lost. */
+  @Internal
+  default void confirmShared() throws IOException {}
 
   /** The bucket of backups. */
   ObjectStore archive();

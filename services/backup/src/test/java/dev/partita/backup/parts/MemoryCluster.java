@@ -44,6 +44,7 @@ import dev.partita.protocol.WireResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -58,6 +60,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -78,6 +81,15 @@ final class MemoryCluster implements AutoCloseable {
   /** The node whose uploads to the lake go to another folder; -1 for none. */
   volatile int strayNode = -1;
 
+  /** By node, the store of its next start, unless that is the shared one. */
+  final Map<Integer, Buckets> settings = new ConcurrentHashMap<>();
+
+  /** By node, the key file of its next start. */
+  final Map<Integer, Path> keyFiles = new ConcurrentHashMap<>();
+
+  /** Whether a node lacks the receiver of a kind of request. */
+  volatile BiPredicate<Integer, Integer> rejects = (_, _) -> false;
+
   /** Runs before each read or write of an object. */
   volatile Hook hook = (_, _, _) -> {};
 
@@ -87,10 +99,12 @@ final class MemoryCluster implements AutoCloseable {
   private final MemoryEngine memory;
   private final SystemTable systemTable;
   private final AtomicIntegerArray leaders;
-  private final List<BackupHost> hosts = new ArrayList<>();
+  private final List<BackupHost> hosts = new CopyOnWriteArrayList<>();
+  private final List<TableOwners> owners = new ArrayList<>();
+  private final List<EngineAccess> engines = new ArrayList<>();
   private final Map<String, Transport.Receiver> receivers = new ConcurrentHashMap<>();
   private final ScheduledExecutorService steps = Executors.newSingleThreadScheduledExecutor();
-  private final JsonProtocol protocol;
+  private volatile JsonProtocol protocol;
 
   interface Hook {
     void before(String method, String key, long bytes) throws IOException;
@@ -103,7 +117,7 @@ final class MemoryCluster implements AutoCloseable {
     leaders = new AtomicIntegerArray(IntStream.range(0, nodes).toArray());
     Placement all = new Placement(IntStream.range(0, nodes).mapToObj(MemoryCluster::id).toList());
     Membership membership = Membership.NONE.writing(format);
-    for (int group = 1; group <= nodes; group++) {
+    for (int group = 0; group <= nodes; group++) {
       membership = membership.with(group, all);
     }
     node.catalog().found(membership);
@@ -118,7 +132,8 @@ final class MemoryCluster implements AutoCloseable {
           }
         };
     for (int number = 0; number < nodes; number++) {
-      hosts.add(host(number, engine, all));
+      connect(number, engine, all);
+      hosts.add(host(number));
     }
     protocol = new JsonProtocol(engine, Features.operations(hosts.getFirst()));
     hosts.forEach(BackupHost::start);
@@ -132,7 +147,7 @@ final class MemoryCluster implements AutoCloseable {
     return new NodeId("n" + number);
   }
 
-  private BackupHost host(int number, Engine engine, Placement all) {
+  private void connect(int number, Engine engine, Placement all) {
     TableCatalog catalog = node.catalog();
     if (number > 0) {
       MemoryLog log = node.metadataLog.follower();
@@ -158,7 +173,7 @@ final class MemoryCluster implements AutoCloseable {
             return all.nodes().stream().filter(other -> !other.equals(id(number))).toList();
           }
         };
-    EngineAccess access =
+    engines.add(
         new EngineAccess(
             catalog,
             node.groups(),
@@ -169,14 +184,31 @@ final class MemoryCluster implements AutoCloseable {
             new Capacities(node.serviceClock, Capacities.Settings.OBSERVED),
             new ServerIdentity("us-east-1", "000000000000"),
             node.clock,
-            node.serviceClock);
-    return new BackupHost(
-        access,
-        () -> new Buckets(new Counted(archive, number), new Counted(lake, number)),
-        EncryptionSettings.NONE,
-        node.scheduler,
-        new Jobs(),
-        new TableOwners(catalog, groups, memory.controlPlane, port(number)));
+            node.serviceClock));
+    owners.add(new TableOwners(catalog, groups, memory.controlPlane, port(number)));
+  }
+
+  private BackupHost host(int number) {
+    Buckets place = settings.getOrDefault(number, new Buckets(archive, lake));
+    BackupHost host =
+        new BackupHost(
+            engines.get(number),
+            () -> new Buckets(new Counted(place.archive, number), new Counted(place.lake, number)),
+            new EncryptionSettings(keyFiles.get(number), false),
+            node.scheduler,
+            new Jobs(),
+            owners.get(number));
+    host.compareStores(id(number), port(number));
+    return host;
+  }
+
+  /** Restarts the backup service of a node. It keeps its leaderships. */
+  void restart(int number) {
+    hosts.get(number).close();
+    hosts.set(number, host(number));
+    protocol = new JsonProtocol(memory.engine(), Features.operations(hosts.getFirst()));
+    hosts.get(number).start();
+    var _ = service(number);
   }
 
   private static final class Jobs implements BackupHost.Extensions {
@@ -197,9 +229,15 @@ final class MemoryCluster implements AutoCloseable {
           partMessages.incrementAndGet();
         }
         Receiver receiver = receivers.get(to.text() + "/" + request.kind());
-        Thread.startVirtualThread(() ->
+        Thread.startVirtualThread(() -> {
+          if (receiver == null
+              || rejects.test(Integer.parseInt(to.text().substring(1)), request.kind())) {
+            callback.replied(new Reply.NotReached(Reason.NO_RECEIVER));
+          } else {
             receiver.received(
-                id(number), request, body -> callback.replied(new Reply.Answer(body))));
+                id(number), request, body -> callback.replied(new Reply.Answer(body)));
+          }
+        });
       }
 
       @Override
@@ -209,7 +247,7 @@ final class MemoryCluster implements AutoCloseable {
     };
   }
 
-  private record Buckets(ObjectStore archive, ObjectStore lake) implements ObjectStores {
+  record Buckets(ObjectStore archive, ObjectStore lake) implements ObjectStores {
     @Override
     public void require() {}
 
@@ -277,6 +315,26 @@ final class MemoryCluster implements AutoCloseable {
   /** The service of the metadata leader. */
   BackupService service() {
     return hosts.getFirst().service();
+  }
+
+  BackupService service(int number) {
+    return hosts.get(number).service();
+  }
+
+  /** Gives a table to a node. */
+  void own(String tableName, int number) {
+    lead(owners.getFirst().home(tableName), number);
+  }
+
+  int owner(String tableName) {
+    return leaders.get(owners.getFirst().home(tableName) - 1);
+  }
+
+  /** Gives a data group to a node. */
+  void lead(int group, int number) {
+    while (leaders.get(group - 1) != number) {
+      depose(group);
+    }
   }
 
   TableDescriptor table(String name) {

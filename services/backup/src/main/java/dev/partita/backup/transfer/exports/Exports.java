@@ -222,12 +222,13 @@ public final class Exports extends TransferJobs<ExportJob> {
   }
 
   private ObjectStore open(ExportJob job) throws IOException {
+    service.stores().checkShared();
     return new JobCaller(service, job.state()).open(job.request().target());
   }
 
   private void finish(ExportJob job, ObjectStore store) throws IOException {
     List<ExportLayout.Files> files = files(job);
-    // Other nodes may have another folder. On S3, an export needs only the right to write.
+    // Other nodes may mount another folder there. On S3, an export needs only the right to write.
     ObjectStore bucket = job.request().target().open(service);
     if (bucket.isLocal() && service.parts().isDistributed()) {
       for (ExportLayout.Files part : files) {

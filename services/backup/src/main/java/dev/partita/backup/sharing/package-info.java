@@ -1,0 +1,15 @@
+/**
+ * Keeps a node of a cluster from using another object store than its peers. Settings cannot be
+ * compared, because one store has many names, and neither can contents, because a copy has the
+ * same. So a node writes an object with a new name, and the voters of the metadata group look for
+ * it.
+ *
+ * <p>Invariant: a node writes archives and exports only while a majority of those voters shares its
+ * store. Any two majorities overlap, so all nodes that write use the same one.
+ */
+@Internal
+@NullMarked
+package dev.partita.backup.sharing;
+
+import dev.partita.base.Internal;
+import org.jspecify.annotations.NullMarked;
