@@ -62,6 +62,13 @@ public final class ArchiveEncryption implements ObjectStores {
     keys.check();
   }
 
+  /** Fails if this node's key or store keeps it from continuing archives. Blocks. */
+  @Internal
+  public void checkUploads() throws IOException {
+    stores.checkShared();
+    keys.check();
+  }
+
   /**
    * Fails, naming the key, if this node lacks the key of both the database and the archive. Blocks,
    * but needs the store only if the node lacks the former.

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.backup.encryption.KeyFile;
 import dev.partita.backup.sharing.StoreProbes;
 import dev.partita.backup.sharing.StrayStoreException;
 import dev.partita.backup.store.MemoryStore;
@@ -17,6 +18,7 @@ import dev.partita.base.Formats;
 import dev.partita.engine.cluster.PeerMessage;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One of three nodes has another object store, or lacks the archive key. */
 class StrayStoreTest {
@@ -284,5 +287,23 @@ class StrayStoreTest {
     assertEquals(1, archive.read("old", 0, 1).length);
     archive.delete("old");
     assertEquals(List.of(), archive.list("", null));
+  }
+
+  @Test
+  void anExportOfThePresentFailsOnAnOwnerWithoutTheKey(@TempDir Path keys) throws Exception {
+    Path file = keys.resolve("archive.key");
+    KeyFile.create(file);
+    for (int node = 0; node < 3; node++) {
+      cluster.keyFiles.put(node, file);
+      cluster.restart(node);
+    }
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    cluster.keyFiles.remove(OWNER);
+    cluster.restart(OWNER);
+    jobs.startExport("");
+    String ended = jobs.awaitEnd();
+    assertEquals("KmsNotFoundException", member(ended, "FailureCode"));
+    assertTrue(ended.contains("archive-key-file"), ended);
   }
 }

@@ -9,6 +9,7 @@ import dev.partita.backup.archive.Bookmark;
 import dev.partita.backup.archive.Row;
 import dev.partita.backup.archive.Rows;
 import dev.partita.backup.job.JobIds;
+import dev.partita.backup.job.NotReadyException;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.job.RunningParts;
 import dev.partita.backup.parts.DividedJob;
@@ -197,9 +198,10 @@ public final class Exports extends TransferJobs<ExportJob> {
     TimeSlice slice = new TimeSlice(service);
     ExportPeriod period = job.period();
     Rows all =
-        job.request().incremental() == null
-            ? service.archives().items(period.archiveId(), period.to())
-            : service.archives().changes(period.archiveId(), period.from(), period.to());
+        onceArchived(() ->
+            stored.request().incremental() == null
+                ? service.archives().items(period.archiveId(), period.to())
+                : service.archives().changes(period.archiveId(), period.from(), period.to()));
     Bookmark bookmark = new Bookmark(engine, job.id());
     Rows rows = bookmark.resume(job.progress().rows(), all);
     try (DataFiles files =
@@ -219,6 +221,16 @@ public final class Exports extends TransferJobs<ExportJob> {
       }
     }
     finish(job, store);
+  }
+
+  /** The owner of an export also writes its archive, so it must not wait if it cannot. */
+  private <T> T onceArchived(BackupService.Call<T> reading) throws IOException {
+    try {
+      return reading.call();
+    } catch (NotReadyException waiting) {
+      service.encryption().checkUploads();
+      throw waiting;
+    }
   }
 
   private ObjectStore open(ExportJob job) throws IOException {
@@ -244,7 +256,7 @@ public final class Exports extends TransferJobs<ExportJob> {
   @Internal
   @Override
   public @Nullable RunningParts divide(ExportJob stored, Ownership ownership) throws IOException {
-    ExportJob job = stored.plan() == null ? withPlan(stored) : stored;
+    ExportJob job = stored.plan() == null ? onceArchived(() -> withPlan(stored)) : stored;
     PartPlan plan = job.plan();
     if (plan == null) {
       return null;
