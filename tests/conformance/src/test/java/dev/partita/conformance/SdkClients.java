@@ -107,6 +107,25 @@ public final class SdkClients {
         .build();
   }
 
+  /** A client without retries that signs with a key, and renews its TLS connections often. */
+  public static <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C> C secured(
+      B builder, URI address, AwsCredentials key, TrustManagerFactory trust) {
+    return configured(builder, address, "us-east-1")
+        .credentialsProvider(StaticCredentialsProvider.create(key))
+        .httpClientBuilder(
+            patient()
+                .connectionTimeToLive(Duration.ofSeconds(10))
+                .tlsTrustManagersProvider(trust::getTrustManagers))
+        .build();
+  }
+
+  private static Apache5HttpClient.Builder patient() {
+    return Apache5HttpClient.builder()
+        .maxConnections(64)
+        .socketTimeout(Patience.MAX)
+        .connectionTimeout(Patience.MAX);
+  }
+
   private static <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C> B addressed(
       B builder, URI address, String region) {
     return builder
@@ -119,11 +138,7 @@ public final class SdkClients {
   private static <B extends AwsSyncClientBuilder<B, C> & AwsClientBuilder<B, C>, C> B configured(
       B builder, URI address, String region) {
     return addressed(builder, address, region)
-        .httpClientBuilder(
-            Apache5HttpClient.builder()
-                .maxConnections(64)
-                .socketTimeout(Patience.MAX)
-                .connectionTimeout(Patience.MAX))
+        .httpClientBuilder(patient())
         .overrideConfiguration(
             configuration -> configuration.retryStrategy(DefaultRetryStrategy.doNotRetry()));
   }

@@ -195,7 +195,8 @@ public final class ServerProcess implements AutoCloseable {
     return builder;
   }
 
-  private static ServerProcess launch(ProcessBuilder command) {
+  /** Starts a server with another command, without waiting. */
+  public static ServerProcess launch(ProcessBuilder command) {
     return new ServerProcess(new ServerJvm(command), null);
   }
 

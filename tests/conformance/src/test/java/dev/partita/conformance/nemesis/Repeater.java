@@ -6,16 +6,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 /** Repeats a step on its own thread until it is stopped or the step throws. */
-final class Repeater {
+public final class Repeater {
   /** One repetition. */
-  interface Step {
+  public interface Step {
     void run() throws IOException, InterruptedException;
   }
 
   private final FutureTask<Void> task;
   private volatile boolean isStopped;
 
-  Repeater(String name, Step step) {
+  public Repeater(String name, Step step) {
     task =
         new FutureTask<>(() -> {
           while (!isStopped) {
@@ -26,17 +26,17 @@ final class Repeater {
     Thread.ofPlatform().daemon().name(name).start(task);
   }
 
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return task.state() == Future.State.FAILED;
   }
 
   /** Starts no further step. */
-  void stop() {
+  public void stop() {
     isStopped = true;
   }
 
   /** Stops the repeaters and returns whether all have ended. Rethrows the failure of a step. */
-  static boolean finish(List<Repeater> repeaters) {
+  public static boolean finish(List<Repeater> repeaters) {
     repeaters.forEach(Repeater::stop);
     boolean haveEnded = repeaters.stream().allMatch(repeater -> repeater.task.isDone());
     for (Repeater repeater : repeaters) {

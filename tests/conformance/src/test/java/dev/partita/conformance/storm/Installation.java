@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * The program as users install it: the launchers of the distribution, but with a single jar that
  * refers to the class path of the tests.
  */
-final class Installation {
+public final class Installation {
   private static final Path DISTRIBUTION = Path.of("..", "..", "cli", "src", "distribution");
   private static final List<String> LAUNCHERS =
       List.of(
@@ -34,7 +34,7 @@ final class Installation {
   }
 
   /** Installs it in a new directory. */
-  static Installation in(Path directory) throws IOException {
+  public static Installation in(Path directory) throws IOException {
     for (String launcher : LAUNCHERS) {
       Path target = directory.resolve(launcher);
       Files.createDirectories(target.getParent());
@@ -67,7 +67,7 @@ final class Installation {
    *
    * @param openFilesMax the limit set with {@code ulimit -n}
    */
-  ProcessBuilder start(int openFilesMax, List<String> options) {
+  public ProcessBuilder start(int openFilesMax, List<String> options) {
     String script = "ulimit -n " + openFilesMax + " && exec sh \"$0\" start --port 0 \"$@\"";
     ProcessBuilder command = new ProcessBuilder("sh", "-c", script);
     command.command().add(launcher().toString());

@@ -12,10 +12,10 @@ import java.util.List;
  *
  * @param largestClasses the first lines of the JDK's class histogram
  */
-record LiveHeap(long bytes, String largestClasses) {
+public record LiveHeap(long bytes, String largestClasses) {
   private static final int LINES = Integer.getInteger("partita.heap.classes", 25);
 
-  static LiveHeap of(ServerProcess server) throws IOException {
+  public static LiveHeap of(ServerProcess server) throws IOException {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     Process process =
         new ProcessBuilder(
