@@ -1,6 +1,8 @@
 package dev.partita.vector.lucene;
 
 import dev.partita.model.api.DistanceFunction;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -30,6 +32,11 @@ final class Code {
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
   private static final VarHandle DOUBLE =
       MethodHandles.byteArrayViewVarHandle(double[].class, ByteOrder.LITTLE_ENDIAN);
+
+  private static final ValueLayout.OfInt MAPPED_INT =
+      ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
+  private static final ValueLayout.OfDouble MAPPED_DOUBLE =
+      ValueLayout.JAVA_DOUBLE_UNALIGNED.withOrder(ByteOrder.LITTLE_ENDIAN);
 
   private final boolean isDotProduct;
   private final int length;
@@ -109,15 +116,33 @@ final class Code {
 
   /** An estimate of {@link dev.partita.vector.row.Scores#similarity}. */
   float similarity(byte[] other) {
-    double centered = levelProduct(other, even, odd) - average * (int) INT.get(other, length + SUM);
-    double dot =
-        length * mean * (double) DOUBLE.get(other, length)
-            + step * (double) DOUBLE.get(other, length + STEP) * centered;
+    return similarity(
+        levelProduct(other, even, odd),
+        (double) DOUBLE.get(other, length),
+        (double) DOUBLE.get(other, length + STEP),
+        (double) DOUBLE.get(other, length + SQUARED_LENGTH),
+        (int) INT.get(other, length + SUM));
+  }
+
+  /** The same for the code at {@code offset} of a mapped file, which is not copied. */
+  float similarity(MemorySegment file, long offset) {
+    long trailer = offset + length;
+    return similarity(
+        levelProduct(file, offset, even, odd),
+        file.get(MAPPED_DOUBLE, trailer),
+        file.get(MAPPED_DOUBLE, trailer + STEP),
+        file.get(MAPPED_DOUBLE, trailer + SQUARED_LENGTH),
+        file.get(MAPPED_INT, trailer + SUM));
+  }
+
+  private float similarity(
+      int levelProduct, double otherMean, double otherStep, double otherSquares, int otherSum) {
+    double centered = levelProduct - average * otherSum;
+    double dot = length * mean * otherMean + step * otherStep * centered;
     if (isDotProduct) {
       return (float) Math.copySign(root(Math.abs(dot)), dot);
     }
-    double squares = squaredLength + (double) DOUBLE.get(other, length + SQUARED_LENGTH);
-    return (float) -root(Math.max(0, squares - 2 * dot));
+    return (float) -root(Math.max(0, squaredLength + otherSquares - 2 * dot));
   }
 
   private static double root(double square) {
@@ -131,11 +156,21 @@ final class Code {
   private static int levelProduct(byte[] code, int[] even, int[] odd) {
     int sum = 0;
     for (int i = 0; i < even.length; i++) {
-      int four = (int) INT.get(code, i * Integer.BYTES);
-      sum +=
-          (((four & EVEN_BYTES) * even[i]) >>> Short.SIZE)
-              + ((((four >>> Byte.SIZE) & EVEN_BYTES) * odd[i]) >>> Short.SIZE);
+      sum += product((int) INT.get(code, i * Integer.BYTES), even[i], odd[i]);
     }
     return sum;
+  }
+
+  private static int levelProduct(MemorySegment file, long offset, int[] even, int[] odd) {
+    int sum = 0;
+    for (int i = 0; i < even.length; i++) {
+      sum += product(file.get(MAPPED_INT, offset + (long) i * Integer.BYTES), even[i], odd[i]);
+    }
+    return sum;
+  }
+
+  private static int product(int four, int even, int odd) {
+    return (((four & EVEN_BYTES) * even) >>> Short.SIZE)
+        + ((((four >>> Byte.SIZE) & EVEN_BYTES) * odd) >>> Short.SIZE);
   }
 }
