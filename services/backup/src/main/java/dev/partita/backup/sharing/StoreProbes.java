@@ -22,9 +22,6 @@ import java.util.function.Supplier;
 
 /** Asks other nodes whether their store has a probe, and answers them. Thread-safe. */
 public final class StoreProbes {
-  /** The number of its requests between nodes. */
-  public static final int MESSAGE_KIND = 85;
-
   /** Asks only which process runs, and costs no request to the store. */
   static final long NO_PROBE = 0;
 
@@ -89,7 +86,7 @@ public final class StoreProbes {
   /** Starts to answer other nodes. Call it before the node answers {@code BACKUP_OWNER}. */
   public void listen() {
     transport.receive(
-        MESSAGE_KIND,
+        PeerMessage.STORE_PROBE.kind(),
         (_, request, responder) ->
             receive(FieldReader.ofRecord(request.body()).integer(PROBE, NO_PROBE), responder));
   }
@@ -135,7 +132,7 @@ public final class StoreProbes {
   void ask(NodeId node, long probe, Consumer<Answer> result) {
     Transport.Request request =
         new Transport.Request(
-            MESSAGE_KIND,
+            PeerMessage.STORE_PROBE.kind(),
             new FieldWriter().integer(PROBE, probe).toRecord(),
             RESPONSE_BYTES_MAX,
             probe == NO_PROBE ? PING_TIMEOUT_MILLIS : LOOKUP_TIMEOUT_MILLIS);

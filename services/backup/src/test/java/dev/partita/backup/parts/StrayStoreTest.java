@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.backup.encryption.KeyFile;
-import dev.partita.backup.sharing.StoreProbes;
 import dev.partita.backup.sharing.StrayStoreException;
 import dev.partita.backup.store.MemoryStore;
 import dev.partita.backup.store.ObjectStore;
@@ -253,7 +252,7 @@ class StrayStoreTest {
 
   @Test
   void olderVotersCountAsWitnessesUntilTheyAreUpgraded() throws Exception {
-    cluster.rejects = (_, kind) -> kind == StoreProbes.MESSAGE_KIND;
+    cluster.rejects = (_, kind) -> kind == PeerMessage.STORE_PROBE.kind();
     move(OWNER);
     checkShared(OWNER);
     cluster.rejects = (_, _) -> false;
@@ -263,7 +262,8 @@ class StrayStoreTest {
   @Test
   void votersThatAreStartingDoNotCount() {
     cluster.rejects =
-        (_, kind) -> kind == StoreProbes.MESSAGE_KIND || kind == PeerMessage.BACKUP_OWNER.kind();
+        (_, kind) ->
+            kind == PeerMessage.STORE_PROBE.kind() || kind == PeerMessage.BACKUP_OWNER.kind();
     String message = assertThrows(IOException.class, () -> checkShared(OWNER)).getMessage();
     assertTrue(message.endsWith("(n0: it is starting; n1: it is starting)"), message);
   }
