@@ -97,7 +97,4 @@ divide_memory() {
   # glibc keeps much of the memory that native code frees, in up to eight heaps for each processor. With few
   # heaps, and a fixed threshold instead of a growing one, it returns most of it.
   export MALLOC_ARENA_MAX=$((heap / 96 + 1)) MALLOC_TRIM_THRESHOLD_=1048576
-  # That also fixes the size from which glibc maps each allocation separately, at 128 KiB. Write batches
-  # would then fault in all their pages, three times. Only a small node needs the memory that this saves.
-  [ "$mebibytes" -lt 1024 ] || export MALLOC_MMAP_THRESHOLD_=1048576
 }
