@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # The scripts that source it use what is set, and set what is used.
-# Sourced by the launchers, after find_java: sets platform, class_path, collector_option, java_options and
-# the two aot_caches from home and java_build.
+# Sourced by the launchers, after find_java: sets platform, class_path, collector_option, java_options,
+# inlining_options and the two aot_caches from home and java_build.
 
 case $(uname -sm) in
   "Linux x86_64") platform=linux-x86_64 ;;
@@ -31,8 +31,10 @@ fi
 collector_option=-XX:+UseSerialGC
 java_options="-XX:+UseCompactObjectHeaders -Xms32m -XX:+ExitOnOutOfMemoryError
   --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-# Less inlining halves the compiler's work during warm-up. The metaspace size avoids two full collections.
-java_options="$java_options -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9 -XX:MetaspaceSize=128m"
+# Less inlining halves the compiler's work during warm-up.
+inlining_options="-XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:MaxInlineLevel=9"
+# This size avoids two full collections.
+java_options="$java_options -XX:MetaspaceSize=128m"
 # Netty records stack traces for one buffer in 128 to find leaks, which costs GetItem almost 2 % of its time.
 java_options="$java_options -Dio.netty.leakDetection.samplingInterval=8192"
 # The JDK keeps five idle connections to an object store, but archives send up to 176 requests at once.

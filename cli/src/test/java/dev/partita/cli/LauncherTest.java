@@ -241,6 +241,15 @@ class LauncherTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"start,1G,'',false", "start,512M,'',true", "start,1G,shop,true", "bench,1G,'',true"})
+  void onlyALargeSingleServerInlinesFully(
+      String command, String memory, String cluster, boolean isLimited) throws Exception {
+    List<String> printed =
+        launch(Map.of("PARTITA_CLUSTER", cluster, "PARTITA_MEMORY", memory), command);
+    assertEquals(isLimited, printed.contains("-XX:MaxInlineLevel=9"), printed.toString());
+  }
+
+  @ParameterizedTest
   @CsvSource({"'',true", "-Xmx64m,false"})
   void theLoadGeneratorGetsALargeYoungGenerationUnlessTheUserSetsItsHeap(
       String options, boolean expected) throws Exception {
