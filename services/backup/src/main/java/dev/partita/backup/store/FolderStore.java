@@ -46,23 +46,13 @@ final class FolderStore implements ObjectStore {
     T in(Path bucket) throws IOException;
   }
 
-  /** What a put returns as its ETag. */
-  enum Etag {
-    /** As on S3, for the manifests of exports. */
-    MD5,
-    /** As in a listing, which saves hashing the content. */
-    VERSION
-  }
-
   private final Locator locator;
-  private final Etag etag;
   private final FolderStores.Reserve reserve;
   private final Clock clock;
   private volatile long nextSweepMillis;
 
-  FolderStore(Locator locator, Etag etag, FolderStores.Reserve reserve, Clock clock) {
+  FolderStore(Locator locator, FolderStores.Reserve reserve, Clock clock) {
     this.locator = locator;
-    this.etag = etag;
     this.reserve = reserve;
     this.clock = clock;
   }
@@ -79,15 +69,11 @@ final class FolderStore implements ObjectStore {
           Path upload = bucket.resolve(FolderKeys.UPLOAD_PREFIX + UUID.randomUUID());
           try {
             write(upload, content, length);
-            String tag =
-                etag == Etag.MD5
-                    ? HexFormat.of().formatHex(Md5.of(content, length))
-                    : FolderKeys.version(Files.readAttributes(upload, BasicFileAttributes.class));
             publish(bucket, upload, target);
-            return tag;
           } finally {
             Files.deleteIfExists(upload);
           }
+          return HexFormat.of().formatHex(Md5.of(content, length));
         });
   }
 

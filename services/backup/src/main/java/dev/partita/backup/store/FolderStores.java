@@ -57,7 +57,7 @@ public final class FolderStores implements ObjectStores {
   @Override
   public synchronized ObjectStore archive() {
     if (archive == null) {
-      archive = new FolderStore(this::locateArchive, FolderStore.Etag.VERSION, reserve, clock);
+      archive = new FolderStore(this::locateArchive, reserve, clock);
     }
     return archive;
   }
@@ -76,7 +76,7 @@ public final class FolderStores implements ObjectStores {
       return new RejectingStore(
           Reason.KMS_KEY_NOT_FOUND, "The object store is a folder, which has no KMS keys");
     }
-    return new FolderStore(_ -> locate(bucket.name()), FolderStore.Etag.MD5, reserve, clock);
+    return new FolderStore(_ -> locate(bucket.name()), reserve, clock);
   }
 
   private Path locate(String bucket) throws IOException {
