@@ -3,6 +3,7 @@ package dev.partita.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
@@ -138,6 +139,18 @@ final class RequestDecoder extends HttpRequestDecoder {
     if (paused) {
       stopReading();
     }
+  }
+
+  /**
+   * Netty discards what a paused decoder holds when the input ends, so staged requests go first.
+   */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext channelContext, Object event)
+      throws Exception {
+    if (paused && event instanceof ChannelInputShutdownEvent) {
+      connection.loop().flushes().flush();
+    }
+    super.userEventTriggered(channelContext, event);
   }
 
   @Override

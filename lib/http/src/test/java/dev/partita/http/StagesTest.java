@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 class StagesTest {
@@ -120,6 +122,33 @@ class StagesTest {
       }
     }
     assertEquals(paths, steps);
+  }
+
+  @Test
+  void aClientThatEndsItsOutputGetsMoreResponsesThanMayBeInFlight() throws Exception {
+    int requests = 100;
+    try (TestServer server = server();
+        WireClient client = server.connect()) {
+      client.send(post("/connected", 0));
+      client.read();
+      // The loop then finds the requests and the end of the input in one pass.
+      CountDownLatch blocked = new CountDownLatch(1);
+      CompletableFuture<Void> sent = new CompletableFuture<>();
+      server.server.onEachLoop(_ -> {
+        blocked.countDown();
+        sent.join();
+      });
+      try {
+        blocked.await();
+        client.send(post("/small", 0).repeat(requests));
+        client.endOutput();
+      } finally {
+        sent.complete(null);
+      }
+      for (int request = 0; request < requests; request++) {
+        assertEquals("/small", client.read().text());
+      }
+    }
   }
 
   @Test
