@@ -34,6 +34,9 @@ public final class StoreCheck {
   /** Bounds how long a mount that is replaced under a running node goes unnoticed. */
   private static final long PROBE_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  /** How long reads need no new probe of a store that refused one, perhaps after a timeout. */
+  private static final long UNWRITABLE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   /**
    * The result of a probe.
    *
@@ -83,10 +86,16 @@ public final class StoreCheck {
   }
 
   /**
-   * The same, but passes if the probe cannot be written. Restores must work with a read-only
-   * archive, deletions with a full one, and imports without any.
+   * The same, but passes if the probe cannot be written. Restores and exports must work with a
+   * read-only archive, deletions with a full one, and imports without any.
    */
   void requireIfWritable() throws IOException {
+    Verdict known = last;
+    if (known != null
+        && known.isUnwritable
+        && clock.monotonicNanos() - known.probedNanos < UNWRITABLE_NANOS) {
+      return;
+    }
     Verdict verdict = verdict(PROBE_NANOS);
     if (!verdict.isUnwritable) {
       throwRefusal(verdict);

@@ -13,6 +13,7 @@ import dev.partita.backup.encryption.KeyFile;
 import dev.partita.backup.sharing.StrayStoreException;
 import dev.partita.backup.store.MemoryStore;
 import dev.partita.backup.store.ObjectStore;
+import dev.partita.backup.store.ObjectStoreException;
 import dev.partita.base.Formats;
 import dev.partita.engine.cluster.PeerMessage;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -287,6 +289,44 @@ class StrayStoreTest {
     assertEquals(1, archive.read("old", 0, 1).length);
     archive.delete("old");
     assertEquals(List.of(), archive.list("", null));
+  }
+
+  @Test
+  void readsOfAnUnwritableStoreRarelyProbeIt() throws Exception {
+    cluster.archive.objects.put("old", new byte[1]);
+    AtomicInteger probes = new AtomicInteger();
+    cluster.hook =
+        (method, _, _) -> {
+          if (method.equals("PUT")) {
+            probes.incrementAndGet();
+            throw new IOException("denied");
+          }
+        };
+    for (int second = 0; second < 60; second++) {
+      cluster.node.clock.advance(Duration.ofSeconds(1));
+      assertEquals(1, cluster.service(OWNER).stores().archive().read("old", 0, 1).length);
+    }
+    assertEquals(1, probes.get());
+  }
+
+  @Test
+  void aPastTimeCanBeExportedFromAReadOnlyArchive() throws Exception {
+    jobs.put(30, 50, _ -> true);
+    jobs.setRecovery(true);
+    jobs.checkArchive();
+    long pastSeconds = cluster.node.clock.wallMillis() / 1_000 + 2;
+    cluster.node.clock.advance(Duration.ofSeconds(5));
+    long closed = cluster.service().engine().feed(cluster.table(SOURCE)).cut();
+    await(() -> jobs.timeline().covers(closed));
+    cluster.hook =
+        (method, key, _) -> {
+          if (method.equals("PUT") && key.startsWith("probe-")) {
+            throw new ObjectStoreException(ObjectStoreException.Reason.ACCESS_DENIED, "read-only");
+          }
+        };
+    cluster.restart(OWNER);
+    jobs.startExport(",'ExportTime':" + pastSeconds);
+    jobs.checkExport();
   }
 
   @Test

@@ -234,7 +234,6 @@ public final class Exports extends TransferJobs<ExportJob> {
   }
 
   private ObjectStore open(ExportJob job) throws IOException {
-    service.stores().checkShared();
     return new JobCaller(service, job.state()).open(job.request().target());
   }
 
