@@ -44,6 +44,9 @@ final class TombstoneRuns {
 
   private static final int CURSORS_PER_SAMPLE = 5;
 
+  /** Its multiples have no short period, so each cursor of a repeated request gets its turn. */
+  private static final int GOLDEN_RATIO = 0x9E37_79B9;
+
   private final AtomicInteger cursors = new AtomicInteger();
   private final Clock clock;
   private final Path directory;
@@ -87,7 +90,10 @@ final class TombstoneRuns {
     if (!watches(family)) {
       return 0;
     }
-    return cursors.getAndIncrement() % CURSORS_PER_SAMPLE == 0 ? TIMED_STEPS : 1;
+    int spread = cursors.getAndIncrement() * GOLDEN_RATIO;
+    return Integer.toUnsignedLong(spread) < (1L << Integer.SIZE) / CURSORS_PER_SAMPLE
+        ? TIMED_STEPS
+        : 1;
   }
 
   /** Whether a step of this duration should be reported. */
