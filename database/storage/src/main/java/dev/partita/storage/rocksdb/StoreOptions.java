@@ -48,13 +48,6 @@ final class StoreOptions implements AutoCloseable {
   private static final int LEVEL_0_FILES = 4;
   private static final int FILES_PER_BASE_LEVEL = 4;
   private static final int BLOCK_BYTES = 8 << 10;
-
-  /** Change logs are read in sequence, and longer blocks compress faster. */
-  private static final int CHANGES_BLOCK_BYTES = 32 << 10;
-
-  /** Each compaction of level 0 rewrites the level below, and change logs have few seeks. */
-  private static final int CHANGES_LEVEL_0_FILES = 8;
-
   private static final double FILTER_BITS_PER_KEY = 10;
 
   /** RocksDB's default, unless there is a rate limiter. */
@@ -71,8 +64,6 @@ final class StoreOptions implements AutoCloseable {
 
   /** For families whose keys are mostly read one by one. */
   private final ColumnFamilyOptions pointFamily;
-
-  private final ColumnFamilyOptions changesFamily;
 
   final CompactionGuard guard;
   final FailureGuard failures = new FailureGuard();
@@ -134,11 +125,6 @@ final class StoreOptions implements AutoCloseable {
         new ColumnFamilyOptions(family)
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_SHARE);
-    changesFamily =
-        new ColumnFamilyOptions(family)
-            .setLevel0FileNumCompactionTrigger(CHANGES_LEVEL_0_FILES)
-            .setTableFormatConfig(
-                tableFormat(memory, isPartitioned).setBlockSize(CHANGES_BLOCK_BYTES));
     switch (durability) {
       case SYNC -> write.setSync(true);
       case ASYNC -> write.setSync(false);
@@ -207,8 +193,7 @@ final class StoreOptions implements AutoCloseable {
       ColumnFamilyOptions options =
           switch (member) {
             case ITEMS, TRANSACTIONS -> pointFamily;
-            case CHANGES -> changesFamily;
-            case META, LOCAL_INDEX_ROWS, EXPIRY -> family;
+            case META, LOCAL_INDEX_ROWS, CHANGES, EXPIRY -> family;
           };
       descriptors.add(new ColumnFamilyDescriptor(nameOf(member), options));
     }
@@ -232,7 +217,6 @@ final class StoreOptions implements AutoCloseable {
     guard.close();
     failures.close();
     written.close();
-    changesFamily.close();
     pointFamily.close();
     family.close();
     filter.close();
