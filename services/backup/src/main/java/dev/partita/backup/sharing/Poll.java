@@ -5,7 +5,6 @@ import dev.partita.base.NodeId;
 import dev.partita.engine.feed.Blocking;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -51,20 +50,26 @@ record Poll(Map<NodeId, Answer> answers, int needed) {
     return witnesses().size() >= needed;
   }
 
+  private String nodes(Class<? extends Answer> kind) {
+    return answers.keySet().stream()
+        .filter(node -> kind.isInstance(answers.get(node)))
+        .map(NodeId::text)
+        .collect(Collectors.joining(" and "));
+  }
+
   /** Why the node that asked must not use its store; null if it may. */
   @Nullable IOException refusal(NodeId asker) {
     if (isWon()) {
       return null;
     }
-    List<String> others =
-        answers.keySet().stream()
-            .filter(node -> answers.get(node) instanceof Answer.Missing)
-            .map(NodeId::text)
-            .toList();
+    String others = nodes(Answer.Missing.class);
     if (!others.isEmpty()) {
+      String silent = nodes(Answer.Unknown.class);
+      String doubt =
+          silent.isEmpty() ? "" : ", and either may be wrong while " + silent + " cannot compare";
       return new StrayStoreException(
-          "node %s has another object store than %s; check object-store and archive-bucket"
-              .formatted(asker, String.join(" and ", others)));
+          "node %s has another object store than %s%s; check object-store and archive-bucket"
+              .formatted(asker, others, doubt));
     }
     String reasons =
         answers.entrySet().stream()

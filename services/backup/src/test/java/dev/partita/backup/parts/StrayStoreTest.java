@@ -271,6 +271,14 @@ class StrayStoreTest {
   }
 
   @Test
+  void withoutAMajorityNeitherStoreIsCalledWrong() throws Exception {
+    move(0);
+    cluster.rejects = (node, _) -> node == 1;
+    String message = assertThrows(IOException.class, () -> checkShared(OWNER)).getMessage();
+    assertTrue(message.contains("either may be wrong while n1 cannot compare"), message);
+  }
+
+  @Test
   void oneSilentVoterStopsNothing() throws Exception {
     cluster.rejects = (node, _) -> node == 1;
     checkShared(OWNER);
