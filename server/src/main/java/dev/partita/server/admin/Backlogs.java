@@ -128,7 +128,7 @@ final class Backlogs {
   static ClusterVerdict judgeStores(ClusterVerdict verdict, List<String> problems) {
     return problems.isEmpty()
         ? verdict
-        : degrade(verdict, List.of("check the object store of the named nodes"));
+        : degrade(verdict, List.of("check object-store, archive-bucket and access to the store"));
   }
 
   private static ClusterVerdict degrade(ClusterVerdict verdict, List<String> remedies) {
