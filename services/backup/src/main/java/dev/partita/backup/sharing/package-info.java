@@ -4,8 +4,9 @@
  * same. So a node writes an object with a new name, and the voters of the metadata group look for
  * it.
  *
- * <p>Invariant: a node writes archives and exports only while a majority of those voters shares its
- * store. Any two majorities overlap, so all nodes that write use the same one.
+ * <p>Invariant: a node writes archives only while a majority of those voters shares its store. Any
+ * two majorities overlap, so all nodes that write use the same one. Exports have this guarantee
+ * only on nodes that can write their probe.
  */
 @Internal
 @NullMarked
