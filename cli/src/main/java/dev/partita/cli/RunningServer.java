@@ -6,6 +6,7 @@ import dev.partita.cli.upload.Uploads;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.server.Node;
+import dev.partita.server.memory.NativeHeapTrimmer;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -13,14 +14,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The real server. */
-record RunningServer(Node node) implements NodeStarter.RunningNode {
+record RunningServer(Node node, NativeHeapTrimmer trimmer) implements NodeStarter.RunningNode {
 
   /** Starts real nodes. A method reference would load the readers of uploads at the start. */
   static final NodeStarter STARTER =
       (configuration, isInitialized) ->
           new RunningServer(
               Node.start(
-                  configuration, isInitialized, Clock.SYSTEM, upload -> Uploads.convert(upload)));
+                  configuration, isInitialized, Clock.SYSTEM, upload -> Uploads.convert(upload)),
+              NativeHeapTrimmer.start(configuration.memoryBytes()));
 
   @Override
   public InetSocketAddress address() {
@@ -55,6 +57,7 @@ record RunningServer(Node node) implements NodeStarter.RunningNode {
 
   @Override
   public void close() {
+    trimmer.close();
     node.close();
   }
 }

@@ -3,19 +3,15 @@ package dev.partita.server.admin;
 import dev.partita.base.Version;
 import dev.partita.monitoring.requests.OperationCounts;
 import dev.partita.server.dax.DaxNode;
+import dev.partita.server.memory.ResidentMemory;
 import dev.partita.storage.DiskSpace;
-import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,18 +71,6 @@ final class MetricsCommand implements AdminCommand.Action {
     return text.toString();
   }
 
-  /** The resident memory of this process; empty if the system has no /proc. */
-  private static OptionalLong residentBytes() {
-    try (Stream<String> lines = Files.lines(Path.of("/proc/self/status"))) {
-      return lines
-          .filter(line -> line.startsWith("VmRSS:"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
-          .findFirst();
-    } catch (IOException missing) {
-      return OptionalLong.empty();
-    }
-  }
-
   private static double gcSeconds() {
     return ManagementFactory.getGarbageCollectorMXBeans().stream()
             .mapToLong(GarbageCollectorMXBean::getCollectionTime)
@@ -131,7 +115,7 @@ final class MetricsCommand implements AdminCommand.Action {
     Runtime runtime = Runtime.getRuntime();
     String resident = "partita_resident_bytes";
     text.gauge(resident, "Resident memory of the process.");
-    residentBytes().ifPresent(bytes -> text.sample(resident, bytes));
+    ResidentMemory.bytes().ifPresent(bytes -> text.sample(resident, bytes));
     text.gauge(
         "partita_heap_used_bytes",
         "Java heap in use, including garbage.",
