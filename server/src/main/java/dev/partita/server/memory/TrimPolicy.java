@@ -10,7 +10,8 @@ final class TrimPolicy {
   /** The margin below the limit, which absorbs the growth between two checks. */
   private static final int MARGIN_SHARE = 16;
 
-  private static final int GROWTH_SHARE = 32;
+  /** The least growth that justifies another trim, however little room is left. */
+  private static final int GROWTH_SHARE = 128;
 
   private final long limitBytes;
   private final LongSupplier residentBytes;
@@ -29,8 +30,11 @@ final class TrimPolicy {
   void check() {
     long resident = residentBytes.getAsLong();
     lowestBytes = Math.min(lowestBytes, resident);
-    if (resident > limitBytes - limitBytes / MARGIN_SHARE
-        && resident - lowestBytes > limitBytes / GROWTH_SHARE) {
+    long marginBytes = limitBytes / MARGIN_SHARE;
+    // Far above the limit, as with mapped files, frequent trims would gain nothing.
+    long roomBytes = Math.min(Math.abs(limitBytes - lowestBytes), marginBytes);
+    long growthBytes = Math.max(roomBytes / 2, limitBytes / GROWTH_SHARE);
+    if (resident > limitBytes - marginBytes && resident - lowestBytes > growthBytes) {
       trim.run();
       lowestBytes = residentBytes.getAsLong();
     }

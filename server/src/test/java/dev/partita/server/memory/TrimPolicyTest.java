@@ -47,6 +47,15 @@ class TrimPolicyTest {
   }
 
   @Test
+  void withLittleRoomTheNextTrimStillPrecedesTheLimit() {
+    check(1_000, 0);
+    check(1_000, 12);
+    assertEquals(1, trims);
+    check(1_000, 13);
+    assertEquals(2, trims);
+  }
+
+  @Test
   void aPastPeakDoesNotDelayTheNextTrim() {
     check(2_000, 0);
     check(700, 0);
