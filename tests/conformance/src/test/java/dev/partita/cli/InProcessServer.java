@@ -3,6 +3,7 @@ package dev.partita.cli;
 import dev.partita.base.Clock;
 import dev.partita.conformance.Patience;
 import dev.partita.server.Node;
+import dev.partita.server.memory.NativeHeapTrimmer;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
@@ -29,7 +30,9 @@ public final class InProcessServer implements AutoCloseable {
     Clock clock = new OffsetClock(offset.toMillis());
     NodeStarter starter =
         (configuration, isInitialized) ->
-            new RunningServer(Node.start(configuration, isInitialized, clock));
+            new RunningServer(
+                Node.start(configuration, isInitialized, clock),
+                NativeHeapTrimmer.start(configuration.memoryBytes()));
     PartitaCommand command = new PartitaCommand(starter, environment, stop::complete);
     PrintWriter writer = new PrintWriter(output, true);
     exitCode =

@@ -205,7 +205,7 @@ class EnduranceTest {
       load.await("more writes", () -> System.nanoTime() - due >= 0 && model.writes() >= writesMin);
       writes = model.writes();
       long second = Duration.ofNanos(System.nanoTime() - start).toSeconds();
-      // One at a time. Each stops for up to 0.5 s on a starved machine, half an election timeout.
+      // One at a time. Each stops for over a second on a starved machine.
       for (int node = 0; node < SecuredCluster.NODES; node++) {
         ServerProcess process = cluster.nodes().get(node);
         LiveHeap heap = LiveHeap.of(process);
