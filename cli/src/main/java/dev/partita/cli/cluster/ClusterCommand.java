@@ -1,8 +1,8 @@
 package dev.partita.cli.cluster;
 
-import dev.partita.cli.cert.LocalCertificates;
 import dev.partita.cli.options.AccessOptions;
 import dev.partita.cli.options.AdminClient;
+import dev.partita.cli.options.ServerAddress;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.dax.DaxConfiguration;
@@ -58,6 +58,7 @@ public final class ClusterCommand {
   private static final int WATCH_MILLIS = 1_000;
   private static final int PORT_MAX = 65_535;
 
+  private final Map<String, String> environment;
   private final Surroundings surroundings;
   private final Consumer<Runnable> onStop;
 
@@ -68,7 +69,7 @@ public final class ClusterCommand {
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
       description = "The directory of the cluster. Default: partita-cluster.")
-  private Path data = Path.of("partita-cluster");
+  private @Nullable Path data;
 
   @Option(
       names = "--endpoint",
@@ -76,7 +77,8 @@ public final class ClusterCommand {
       scope = ScopeType.INHERIT,
       description =
           "A node of a cluster that runs elsewhere, for commands that ask a node."
-              + " Default: one of the cluster in --data.")
+              + " Default: one of the cluster in --data; without that option and that cluster,"
+              + " AWS_ENDPOINT_URL_DYNAMODB or AWS_ENDPOINT_URL.")
   private @Nullable URI endpoint;
 
   @Mixin private final AccessOptions access;
@@ -98,9 +100,10 @@ public final class ClusterCommand {
     this(Map.of(), surroundings, onStop);
   }
 
-  /** Creates the command, with the variables that may hold keys. */
+  /** Creates the command, with the variables that may hold keys and an endpoint. */
   public ClusterCommand(
       Map<String, String> environment, Surroundings surroundings, Consumer<Runnable> onStop) {
+    this.environment = environment;
     this.access = new AccessOptions(environment);
     this.surroundings = surroundings;
     this.onStop = onStop;
@@ -137,7 +140,7 @@ public final class ClusterCommand {
   }
 
   private Path directory() {
-    return data.toAbsolutePath().normalize();
+    return (data == null ? Path.of("partita-cluster") : data).toAbsolutePath().normalize();
   }
 
   @Command(
@@ -258,7 +261,7 @@ public final class ClusterCommand {
       String dax = daxPort == 0 ? "" : scheme + "://127.0.0.1:" + (daxPort + node.number() - 1);
       out().println("node " + node.number() + "  " + node.address() + dax);
     }
-    String option = data.equals(Path.of("partita-cluster")) ? "" : " --data " + data;
+    String option = data == null ? "" : " --data " + data;
     ClusterBanner.print(out(), cluster, surroundings.program(), option);
     stopped.await();
     return 0;
@@ -324,27 +327,20 @@ public final class ClusterCommand {
 
   int ask(Question question) throws InterruptedException {
     try {
-      return question.send(endpoint == null ? anyNode() : access.client(endpoint));
+      return question.send(client());
     } catch (IOException failed) {
       return fail(failed);
     }
   }
 
-  private AdminClient anyNode() throws IOException {
-    LocalCluster cluster = LocalCluster.open(directory());
-    String state = " runs";
-    for (LocalNode node : cluster.nodes()) {
-      if (node.isServing()) {
-        LocalCertificates files = cluster.certificates();
-        Path authority = files.exist() ? files.authority() : null;
-        AdminClient client = access.client(node.address(), cluster.administratorKeys(), authority);
-        if (!client.isFrozen()) {
-          return client;
-        }
-        state = " responds";
-      }
+  private AdminClient client() throws IOException {
+    if (endpoint != null) {
+      return access.client(endpoint);
     }
-    throw new IOException("no node of the cluster in " + cluster.directory() + state);
+    if (data != null || LocalCluster.isIn(directory()) || !ServerAddress.isSet(environment)) {
+      return NodeClients.ofAnyNode(LocalCluster.open(directory()), access);
+    }
+    return NodeClients.ofVariable(environment, access, spec().commandLine().getErr());
   }
 
   @Command(

@@ -36,14 +36,6 @@ public final class AdminOptions {
    *     user
    */
   public AdminClient client() throws IOException {
-    if (endpoint != null) {
-      return access.client(endpoint);
-    }
-    String address = ServerAddress.of(environment);
-    try {
-      return access.client(URI.create(address));
-    } catch (IllegalArgumentException wrong) {
-      throw new IOException(address + " is not an address", wrong);
-    }
+    return access.client(endpoint == null ? ServerAddress.uri(environment) : endpoint);
   }
 }

@@ -1,5 +1,7 @@
 package dev.partita.cli.options;
 
+import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 
@@ -28,6 +30,20 @@ public final class ServerAddress {
       }
     }
     return DEFAULT;
+  }
+
+  /**
+   * The same address, parsed.
+   *
+   * @throws IOException if it is malformed; the message is for the user
+   */
+  public static URI uri(Map<String, String> environment) throws IOException {
+    String address = of(environment);
+    try {
+      return URI.create(address);
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException(address + " is not an address", malformed);
+    }
   }
 
   /** A test worker's endpoint names its account, which the commands select by the access key. */
