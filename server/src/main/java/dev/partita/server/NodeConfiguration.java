@@ -432,7 +432,7 @@ public record NodeConfiguration(
 
   /** The division of the memory. */
   NodeMemory memory() {
-    return new NodeMemory(memoryBytes, Runtime.getRuntime().maxMemory());
+    return new NodeMemory(memoryBytes, Runtime.getRuntime().maxMemory(), cluster != null);
   }
 
   /** Collects the settings that differ from the defaults. */

@@ -11,13 +11,17 @@ import dev.partita.peer.PeerConfiguration;
  *
  * @param totalBytes the total memory of the process
  * @param heapBytes the part of it that is heap
+ * @param isClusterNode whether the process also runs Raft
  */
-record NodeMemory(long totalBytes, long heapBytes) {
+record NodeMemory(long totalBytes, long heapBytes, boolean isClusterNode) {
   /** Independent of the total: code, classes and threads, and buffers of storage. */
   private static final long FIXED_BYTES = 176L << 20;
 
   /** One part in this many is for connection buffers and memory wasted by allocators. */
   private static final int LOOSE_SHARE = 8;
+
+  /** What a cluster node needs of those two parts, with the code and threads of Ratis and gRPC. */
+  private static final long CLUSTER_OVERHEAD_BYTES = 288L << 20;
 
   private static final long LOG_BYTES_MIN = 48L << 20;
   private static final long STORAGE_BYTES_MIN = 24L << 20;
@@ -63,8 +67,13 @@ record NodeMemory(long totalBytes, long heapBytes) {
     return Math.clamp(storageBytes() / WRITE_BUFFER_SHARE, WRITE_BUFFER_BYTES_MIN, bytesMax);
   }
 
+  /** Gives way to a small cluster node's overhead, because the page cache serves its misses. */
   long blockCacheBytes() {
-    return storageBytes() - writeBufferBytes();
+    long reservedBytes = FIXED_BYTES + totalBytes / LOOSE_SHARE;
+    long missingBytes = isClusterNode ? Math.max(0, CLUSTER_OVERHEAD_BYTES - reservedBytes) : 0;
+    return Math.max(
+        STORAGE_BYTES_MIN - WRITE_BUFFER_BYTES_MIN,
+        storageBytes() - writeBufferBytes() - missingBytes);
   }
 
   /** The memory for the replicated logs of a node in a cluster; part of what is left free. */

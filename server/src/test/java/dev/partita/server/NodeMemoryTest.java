@@ -22,7 +22,19 @@ class NodeMemoryTest {
    * heap.
    */
   private static NodeMemory ofMebibytes(long mebibytes) {
-    return new NodeMemory(mebibytes << 20, (Math.min(4096, mebibytes * 3 / 8) << 20) * 29 / 30);
+    return new NodeMemory(
+        mebibytes << 20,
+        (Math.min(4096, mebibytes * 3 / 8) << 20) * 29 / 30,
+        /* isClusterNode= */ false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, 0", "512, 48", "768, 16", "896, 0", "1024, 0", "16384, 0"})
+  void aSmallClusterNodeTakesItsOverheadFromTheBlockCache(long mebibytes, long takenMebibytes) {
+    NodeMemory server = ofMebibytes(mebibytes);
+    var node = new NodeMemory(server.totalBytes(), server.heapBytes(), /* isClusterNode= */ true);
+    assertEquals(server.blockCacheBytes() - (takenMebibytes << 20), node.blockCacheBytes());
+    assertEquals(server.writeBufferBytes(), node.writeBufferBytes());
   }
 
   @ParameterizedTest
