@@ -108,12 +108,9 @@ public final class ClusterGroups extends Groups {
   @Override
   public Group near(ReplicationGroupId id) {
     ReplicationGroup here = here(id);
-    if (stalenessMillisMax == 0) {
-      return find(id);
-    }
     if (here == null) {
       Group found = find(id);
-      ReplicaSelector present = selector;
+      ReplicaSelector present = stalenessMillisMax == 0 ? null : selector;
       return present != null && found instanceof RemoteGroup leader && !prefersLeader.getAsBoolean()
           ? new AnyReplica(leader, present)
           : found;

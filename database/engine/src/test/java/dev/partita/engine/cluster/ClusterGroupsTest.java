@@ -86,6 +86,11 @@ class ClusterGroupsTest {
   }
 
   private ClusterGroups seenFrom(NodeId node, List<ReplicationGroup> replicas) {
+    return seenFrom(node, replicas, STALENESS_MILLIS_MAX);
+  }
+
+  private ClusterGroups seenFrom(
+      NodeId node, List<ReplicationGroup> replicas, int stalenessMillis) {
     return new ClusterGroups(
         node,
         2,
@@ -93,7 +98,7 @@ class ClusterGroupsTest {
         _ -> placement,
         network.port(node),
         RandomSource.SYSTEM,
-        STALENESS_MILLIS_MAX,
+        stalenessMillis,
         1_000);
   }
 
@@ -155,6 +160,18 @@ class ClusterGroupsTest {
     var refused = groups.near(FIRST).read(keys(table), false);
     scheduler.advance(Duration.ofMillis(10));
     assertInstanceOf(NotLeadingException.class, refused.exceptionNow());
+    assertEquals("new", read(groups, table));
+  }
+
+  @Test
+  void withoutStalenessALeaderServesItsOwnNodeOnlyWithALease() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    c.install(table);
+    b.putItem(table, item("new"));
+    c.putItem(table, item("old"));
+    ClusterGroups groups = seenFrom(C, c.groups().all(), /* stalenessMillis= */ 0);
+    assertEquals("old", read(groups, table));
+    c.logs.getFirst().loseLease();
     assertEquals("new", read(groups, table));
   }
 
