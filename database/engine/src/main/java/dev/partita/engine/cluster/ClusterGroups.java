@@ -119,9 +119,12 @@ public final class ClusterGroups extends Groups {
       // A leader that was paused or cut off may already have a successor.
       return isFresh(here) || others(id).isEmpty() ? here : remote(id);
     }
-    return isFresh(here) && (here.leaderHint() == null || !prefersLeader.getAsBoolean())
-        ? here
-        : find(id);
+    if (isFresh(here) && (here.leaderHint() == null || !prefersLeader.getAsBoolean())) {
+      return here;
+    }
+    Group found = find(id);
+    // A sole replica that has not led since its start may still be replaying its log.
+    return found.equals(here) && here.leadership().term() == 0 ? remote(id) : found;
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.partita.base.NodeId;
 import dev.partita.base.RandomSource;
+import dev.partita.engine.TestParts;
 import dev.partita.engine.capacity.Capacities;
 import dev.partita.engine.capacity.Throttle.Access;
 import dev.partita.engine.fake.FaultyNetwork;
@@ -173,6 +174,25 @@ class ClusterGroupsTest {
     assertEquals("old", read(groups, table));
     c.logs.getFirst().loseLease();
     assertEquals("new", read(groups, table));
+  }
+
+  /** After a crash, it replays its log before it leads. */
+  @Test
+  void aSoleReplicaServesNoReadsUntilItHasLed() {
+    TableDescriptor table = b.create("t", 1, DerivedData.NONE);
+    b.putItem(table, item("old"));
+    MemoryLog log = b.logs.getFirst().follower();
+    log.fallBehind(STALENESS_MILLIS_MAX + 1);
+    ReplicationGroup replica =
+        TestParts.group(1, log, b.clock, Runnable::run, GroupLimits.DEFAULT, ChangeListener.NONE);
+    placement = List.of(A);
+    ClusterGroups groups = seenFrom(A, List.of(replica));
+    assertEquals("nothing", read(groups, table));
+
+    log.lead();
+    assertEquals("old", read(groups, table));
+    log.follow(null);
+    assertEquals("old", read(groups, table));
   }
 
   @Test
