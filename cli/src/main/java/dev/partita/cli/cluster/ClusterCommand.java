@@ -337,10 +337,11 @@ public final class ClusterCommand {
     if (endpoint != null) {
       return access.client(endpoint);
     }
-    if (data != null || LocalCluster.isIn(directory()) || !ServerAddress.isSet(environment)) {
+    if (data != null || !ServerAddress.isSet(environment)) {
       return NodeClients.ofAnyNode(LocalCluster.open(directory()), access);
     }
-    return NodeClients.ofVariable(environment, access, spec().commandLine().getErr());
+    PrintWriter errors = spec().commandLine().getErr();
+    return NodeClients.ofDirectoryOrVariable(directory(), environment, access, errors);
   }
 
   @Command(

@@ -7,7 +7,6 @@ import dev.partita.cli.options.ServerAddress;
 import dev.partita.cli.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -32,13 +31,16 @@ final class NodeClients {
     throw new IOException("no node of the cluster in " + cluster.directory() + state);
   }
 
-  /** Prints the node's address, because the user may have meant a cluster in another directory. */
-  static AdminClient ofVariable(
-      Map<String, String> environment, AccessOptions access, PrintWriter errors)
+  /** Prefers a local cluster, and prints the address, because the user may have meant the other. */
+  static AdminClient ofDirectoryOrVariable(
+      Path directory, Map<String, String> environment, AccessOptions access, PrintWriter errors)
       throws IOException {
-    URI address = ServerAddress.uri(environment);
-    errors.println("partita cluster: using " + Printable.line(address.toString()));
+    AdminClient client =
+        LocalCluster.isIn(directory)
+            ? ofAnyNode(LocalCluster.open(directory), access)
+            : access.client(ServerAddress.uri(environment));
+    errors.println("partita cluster: using " + Printable.line(client.endpoint().toString()));
     errors.flush();
-    return access.client(address);
+    return client;
   }
 }
