@@ -233,6 +233,7 @@ public final class ClusterCommand {
     if (made.port() < 1 || made.lastPort() > PORT_MAX) {
       throw new ParameterException(spec().commandLine(), "--port: 1 to 65500 are possible");
     }
+    made.checkNew();
     return made;
   }
 

@@ -4,6 +4,9 @@ import dev.partita.base.Clock;
 import dev.partita.cli.cert.LocalCertificates;
 import java.io.IOException;
 import java.io.Reader;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -80,6 +83,30 @@ record LocalCluster(Path directory, int size, int port, int founders) {
       return Integer.parseInt(properties.getProperty(name, ""));
     } catch (NumberFormatException damaged) {
       throw new IOException("the file cluster has no number for " + name, damaged);
+    }
+  }
+
+  /**
+   * Checks a new cluster before it is written, because its ports cannot change afterwards.
+   *
+   * @throws IOException if the directory is a server's, or a port is unavailable
+   */
+  void checkNew() throws IOException {
+    if (Files.exists(directory.resolve("VERSION")) && Files.exists(directory.resolve("groups"))) {
+      throw new IOException(
+          directory
+              + " is the data directory of a server; choose another with --data, or turn that"
+              + " server into a cluster with partita cluster adopt");
+    }
+    for (int each = port; each <= lastPort(); each++) {
+      try (ServerSocket probe = new ServerSocket()) {
+        probe.bind(new InetSocketAddress("127.0.0.1", each));
+      } catch (BindException unavailable) {
+        throw new IOException(
+            "failed to bind 127.0.0.1:%d (%s); choose another port with --port"
+                .formatted(each, unavailable.getMessage()),
+            unavailable);
+      }
     }
   }
 
