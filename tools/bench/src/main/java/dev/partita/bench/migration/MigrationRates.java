@@ -153,6 +153,7 @@ public final class MigrationRates {
             "--stream=NEW_IMAGE",
             "--keys=1000000000",
             "--fill=never",
+            "--incompressible",
             "--rate=" + rate,
             "--warm-up=0",
             "--duration=" + seconds));
