@@ -41,7 +41,7 @@ class ClusterStartTest {
   @ValueSource(ints = {0, 1, 2})
   void storesNoPortThatIsInUse(int offset) throws IOException {
     Path data = directory.resolve("new");
-    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String errors = failToStart(data, other.getLocalPort() - offset);
 
       assertTrue(errors.contains("choose another port with --port"), errors);

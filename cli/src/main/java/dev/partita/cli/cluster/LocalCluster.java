@@ -5,6 +5,7 @@ import dev.partita.cli.cert.LocalCertificates;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -100,7 +101,7 @@ record LocalCluster(Path directory, int size, int port, int founders) {
     }
     for (int each = port; each <= lastPort(); each++) {
       try (ServerSocket probe = new ServerSocket()) {
-        probe.bind(new InetSocketAddress("127.0.0.1", each));
+        probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), each));
       } catch (BindException unavailable) {
         throw new IOException(
             "failed to bind 127.0.0.1:%d (%s); choose another port with --port"
