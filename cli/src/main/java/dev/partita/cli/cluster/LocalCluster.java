@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.Reader;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,8 +99,8 @@ record LocalCluster(Path directory, int size, int port, int founders) {
               + " server into a cluster with partita cluster adopt");
     }
     for (int each = port; each <= lastPort(); each++) {
-      try (ServerSocket probe = new ServerSocket()) {
-        probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), each));
+      try {
+        new ServerSocket(each, 1, InetAddress.getLoopbackAddress()).close();
       } catch (BindException unavailable) {
         throw new IOException(
             "failed to bind 127.0.0.1:%d (%s); choose another port with --port"
