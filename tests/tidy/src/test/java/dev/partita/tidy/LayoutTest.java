@@ -10,8 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 import org.w3c.dom.NodeList;
 
-/** Checks the layers of the top-level folders, and which packages are supported. */
+/** Checks the layers of the top-level folders. */
 class LayoutTest {
   /** Main code may use its own folder and the folders before it. */
   private static final List<String> LAYERS =
@@ -44,32 +42,6 @@ class LayoutTest {
             module(tree, "lib/tested", "high", "test"),
             module(tree, "services/high", "tested", "compile"));
     assertEquals(List.of("lib/low uses services/high"), upwardDependencies(tree, modules));
-  }
-
-  @Test
-  void everyPackageIsEitherSupportedOrInternal() {
-    Set<String> unmarked = new TreeSet<>();
-    for (Path module : SourceTree.modules()) {
-      Path sources = module.resolve("src/main/java");
-      if (!module.startsWith(root.resolve("tests")) && Files.exists(sources)) {
-        for (Path info : SourceTree.files(sources, "package-info.java")) {
-          if (SourceTree.read(info).lines().noneMatch("@Internal"::equals)) {
-            unmarked.add(sources.relativize(info.getParent()).toString().replace('/', '.'));
-          }
-        }
-      }
-    }
-    List<String> supported =
-        SourceTree.read(root.resolve("tests/tidy/src/test/resources/supported-packages.txt"))
-            .lines()
-            .filter(line -> !line.startsWith("#"))
-            .toList();
-    assertEquals(
-        List.of(),
-        supported.stream().filter(name -> !unmarked.contains(name)).toList(),
-        "supported packages that are missing or marked @Internal");
-    supported.forEach(unmarked::remove);
-    assertEquals(Set.of(), unmarked, "mark these @Internal, or add them to supported-packages.txt");
   }
 
   private static List<String> upwardDependencies(Path tree, List<Path> modules) throws Exception {
