@@ -56,6 +56,12 @@ import picocli.CommandLine.Help.Ansi;
 public final class PartitaCommand {
   private static final Set<String> OWN_OPTIONS = Set.of("--help", "--version", "-h", "-V", "help");
 
+  /**
+   * The commands that fill directories. The others create their few files with explicit modes: they
+   * must start quickly, or run programs of the user, which would inherit the umask.
+   */
+  private static final Set<String> STORING = Set.of("start", "cluster", "admin", "migrate", "dax");
+
   private final NodeStarter starter;
   private final Map<String, String> environment;
   private final StopSignal stopSignal;
@@ -69,6 +75,9 @@ public final class PartitaCommand {
   /** The main method. */
   public static void main(String[] arguments) {
     LogProvider.install();
+    if (arguments.length == 0 || isStart(arguments[0]) || STORING.contains(arguments[0])) {
+      Umask.restrict();
+    }
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     int exitCode =
@@ -93,9 +102,7 @@ public final class PartitaCommand {
       err.println("partita: " + garbled.getMessage());
       return 2;
     }
-    boolean meansStart =
-        words.isEmpty() || (words.getFirst().startsWith("-") && !isOwn(words.getFirst()));
-    if (meansStart) {
+    if (words.isEmpty() || isStart(words.getFirst())) {
       words.addFirst("start");
     }
     if (words.getFirst().equals("start")) {
@@ -166,7 +173,8 @@ public final class PartitaCommand {
     return commands;
   }
 
-  private static boolean isOwn(String word) {
-    return OWN_OPTIONS.contains(word);
+  /** Whether a first argument is an option of {@code start}, whose name may be omitted. */
+  private static boolean isStart(String word) {
+    return word.startsWith("-") && !OWN_OPTIONS.contains(word);
   }
 }

@@ -33,6 +33,7 @@ public final class SupervisedServer {
   /** Serves until standard input ends. */
   public static void main(String[] arguments) throws IOException {
     LogProvider.install();
+    Umask.restrict();
     SupervisedServer server = new SupervisedServer();
     try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {

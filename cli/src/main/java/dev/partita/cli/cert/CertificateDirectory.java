@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 
@@ -64,14 +62,8 @@ record CertificateDirectory(Path path) {
   }
 
   private void write(Path file, String text) throws IOException {
-    boolean isPosix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
-    FileAttribute<?>[] ownersOnly =
-        isPosix
-            ? new FileAttribute<?>[] {
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-            }
-            : new FileAttribute<?>[0];
-    Path unfinished = Files.createTempFile(path, file.getFileName().toString(), ".new", ownersOnly);
+    // A temporary file has mode 0600.
+    Path unfinished = Files.createTempFile(path, file.getFileName().toString(), ".new");
     try {
       Files.writeString(unfinished, text);
       Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.partita.base.file.PrivateFiles;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Columns;
 import dev.partita.cli.text.Printable;
@@ -18,7 +19,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -125,13 +125,7 @@ final class IamSession {
 
   private static void createPrivate(Path file) throws IOException {
     try {
-      if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        Files.createFile(
-            file,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-      } else {
-        Files.createFile(file);
-      }
+      PrivateFiles.create(file);
     } catch (FileAlreadyExistsException exists) {
       throw new IOException(file + " already exists; --output needs a new file", exists);
     } catch (FileSystemException failed) {

@@ -1,14 +1,12 @@
 package dev.partita.cli.sql;
 
+import dev.partita.base.file.PrivateFiles;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.client.ApiClient;
 import dev.partita.client.JsonTree;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.jline.reader.EndOfFileException;
@@ -54,13 +52,9 @@ final class Prompt {
   /** Makes the history readable only for the user, because statements contain data. */
   private static void makePrivate(Path history) {
     try {
-      Files.createFile(
-          history,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    } catch (FileAlreadyExistsException known) {
-      // The user sets its permissions.
-    } catch (IOException | UnsupportedOperationException impossible) {
-      // Then the history lasts only for this session, or has the permissions of its directory.
+      PrivateFiles.createIfMissing(history);
+    } catch (IOException impossible) {
+      // Then the history lasts only for this session.
     }
   }
 

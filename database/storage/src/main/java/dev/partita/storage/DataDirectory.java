@@ -2,6 +2,7 @@ package dev.partita.storage;
 
 import dev.partita.base.Formats;
 import dev.partita.base.Invariant;
+import dev.partita.base.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -78,6 +79,7 @@ public final class DataDirectory implements AutoCloseable {
         throw new DataDirectoryException(inUse(path), null);
       }
       VersionFile version = VersionFile.checkOrCreate(path, formats);
+      PrivateFiles.tighten(path);
       DataDirectory opened = new DataDirectory(path, version.format(), lock, null);
       if (version.switchingGroups() > 0) {
         opened.finishSwitch(version.switchingGroups());
@@ -107,7 +109,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       for (int attempt = 0; attempt < MEMORY_ATTEMPTS; attempt++) {
         Path path = temporary.resolve(MEMORY_PREFIX + UUID.randomUUID()).toAbsolutePath();
-        Files.createDirectory(path);
+        PrivateFiles.tighten(Files.createDirectory(path));
         DirectoryLock lock = DirectoryLock.tryAcquire(path);
         if (lock != null) {
           int format = VersionFile.checkOrCreate(path, Formats.CURRENT).format();

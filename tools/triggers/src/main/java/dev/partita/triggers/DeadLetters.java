@@ -3,11 +3,11 @@ package dev.partita.triggers;
 import com.fasterxml.jackson.core.JsonEncoding;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.partita.base.Clock;
+import dev.partita.base.file.PrivateFiles;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 
@@ -48,7 +48,7 @@ final class DeadLetters {
   /** Appends a batch. */
   synchronized void write(StreamBatch batch, Condition condition, String cause, int attempts)
       throws IOException {
-    boolean isNew = !Files.exists(file);
+    boolean isNew = PrivateFiles.createIfMissing(file);
     boolean torn = !isNew && !endsWithNewline();
     try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
       if (torn) {

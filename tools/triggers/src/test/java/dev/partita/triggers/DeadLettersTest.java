@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,12 @@ class DeadLettersTest {
   private void write(int from, int to, String cause) throws IOException {
     new DeadLetters(file(), CLOCK)
         .write(Records.batch(from, to), DeadLetters.Condition.RETRIES_EXHAUSTED, cause, 3);
+  }
+
+  @Test
+  void onlyTheOwnerCanReadTheFile() throws IOException {
+    write(1, 2, "failed");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file())));
   }
 
   @Test

@@ -1,4 +1,4 @@
-/** Files that survive crashes. */
+/** Files that survive crashes, and files that only their owner can access. */
 @Internal
 @NullMarked
 package dev.partita.base.file;

@@ -3,14 +3,13 @@ package dev.partita.access.audit;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import dev.partita.base.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A file of lines that is renamed when it is full. The oldest files are deleted. One thread. */
@@ -73,13 +72,8 @@ final class RotatedFile implements AutoCloseable {
       throw new IOException("not a regular file");
     }
     boolean torn = endsWithinLine(file);
-    FileChannel opened =
-        file.getFileSystem().supportedFileAttributeViews().contains("posix")
-            ? FileChannel.open(
-                file,
-                Set.of(CREATE, APPEND),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))
-            : FileChannel.open(file, CREATE, APPEND);
+    PrivateFiles.createIfMissing(file);
+    FileChannel opened = FileChannel.open(file, CREATE, APPEND);
     try {
       if (torn) {
         write(opened, new byte[] {'\n'});

@@ -1,5 +1,6 @@
 package dev.partita.backup.encryption;
 
+import dev.partita.base.file.PrivateFiles;
 import dev.partita.storage.Directories;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,8 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -99,13 +98,7 @@ public final class KeyFile {
   /** Creates a file with one key, readable only by its owner, and returns the key's id. */
   public static String create(Path file) throws IOException {
     Secret key = Secret.generate();
-    FileAttribute<?>[] mode =
-        file.getFileSystem().supportedFileAttributeViews().contains("posix")
-            ? new FileAttribute<?>[] {
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-            }
-            : new FileAttribute<?>[0];
-    Files.createFile(file, mode);
+    PrivateFiles.create(file);
     append(file, line(key).getBytes(StandardCharsets.UTF_8));
     Directories.force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     return key.id();

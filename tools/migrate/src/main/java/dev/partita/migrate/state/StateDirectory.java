@@ -1,12 +1,12 @@
 package dev.partita.migrate.state;
 
+import dev.partita.base.file.PrivateFiles;
 import dev.partita.base.lock.LockedFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Objects;
@@ -63,9 +63,6 @@ public record StateDirectory(Path root) {
     try {
       if (!Files.isDirectory(root)) {
         Files.createDirectories(root);
-        if (root.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-          Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
-        }
       }
     } catch (IOException failed) {
       throw writeFailure(root, failed);
@@ -77,6 +74,7 @@ public record StateDirectory(Path root) {
         throw new IOException(root + " has other files; give a new or empty directory");
       }
     }
+    PrivateFiles.tighten(root);
   }
 
   /** Takes a lock; null if another process holds it. */
