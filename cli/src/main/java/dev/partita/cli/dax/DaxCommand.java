@@ -13,6 +13,7 @@ import dev.partita.dax.port.AttributeListStore;
 import dev.partita.dax.port.DaxCluster;
 import dev.partita.dax.port.DaxPorts;
 import dev.partita.dax.port.Gate;
+import dev.partita.server.AuthChoice;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -39,8 +40,8 @@ import picocli.CommandLine.Spec;
     showDefaultValues = true,
     footer = {
       "",
-      "Every client acts with this command's credentials. With --auth required, it must sign",
-      "with the same key.",
+      "Every client acts with this command's credentials, so it must sign with the same",
+      "key, unless --auth is open.",
       "Exit code: 0 after SIGTERM or Ctrl-C, 1 for a failure, 2 for wrong options."
     })
 public final class DaxCommand implements Callable<Integer> {
@@ -100,8 +101,7 @@ public final class DaxCommand implements Callable<Integer> {
       names = "--auth",
       paramLabel = "open|required",
       description =
-          "Whether clients must sign with this command's key. Default: required if the endpoint is"
-              + " a Partita server that requires signatures, otherwise open.")
+          "Whether clients must sign with this command's key. Default: required if it has one.")
   private @Nullable Mode auth;
 
   @Option(
@@ -136,6 +136,11 @@ public final class DaxCommand implements Callable<Integer> {
       configuration = configuration();
       if (auth == Mode.REQUIRED && endpoint.credentials().isEmpty()) {
         throw new IllegalArgumentException("--auth required needs the key that clients sign with");
+      }
+      if (auth == null && endpoint.credentials().isEmpty() && AuthChoice.isBeyondLoopback(host)) {
+        throw new IllegalArgumentException(
+            "--host is reachable from other machines, so choose who may use the cache: --auth"
+                + " required with a key, or --auth open for everyone who can reach the port");
       }
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command, e.getMessage(), e);
@@ -173,16 +178,8 @@ public final class DaxCommand implements Callable<Integer> {
       return Gate.OPEN;
     }
     Credentials keys = endpoint.credentials().get();
-    OwnKeyGate gate =
-        new OwnKeyGate(keys, auth == null ? new BackendMode(endpoint) : () -> true, Clock.SYSTEM);
-    try {
-      if (gate.isRequired()) {
-        command.getErr().println("partita dax: clients must sign with " + keys.accessKeyId());
-      }
-    } catch (IOException unreachable) {
-      command.getErr().println("partita dax: " + unreachable.getMessage());
-    }
-    return gate;
+    command.getErr().println("partita dax: clients must sign with " + keys.accessKeyId());
+    return new OwnKeyGate(keys, Clock.SYSTEM);
   }
 
   private DaxConfiguration configuration() {

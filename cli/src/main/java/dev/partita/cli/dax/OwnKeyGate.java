@@ -9,7 +9,6 @@ import dev.partita.dax.port.Caller;
 import dev.partita.dax.port.Gate;
 import dev.partita.dax.port.Handshake;
 import dev.partita.dax.port.NotAdmittedException;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -32,48 +31,25 @@ final class OwnKeyGate implements Gate {
               + "\n(?<time>(?<day>\\d{8})T\\d{6}Z)\n\\k<day>/(?<region>[A-Za-z0-9-]{1,64})"
               + "/dax/aws4_request\n[0-9a-f]{64}");
 
-  /** Says whether clients must sign. Asked until it answers. */
-  @FunctionalInterface
-  interface Requirement {
-    boolean holds() throws IOException;
-  }
-
   private final Credentials credentials;
-  private final Requirement requirement;
   private final Clock clock;
 
-  /** Null until it is known. */
-  private volatile @Nullable Boolean required;
-
-  OwnKeyGate(Credentials credentials, Requirement requirement, Clock clock) {
+  OwnKeyGate(Credentials credentials, Clock clock) {
     this.credentials = credentials;
-    this.requirement = requirement;
     this.clock = clock;
   }
 
   @Override
   public boolean isActive() {
-    return !Boolean.FALSE.equals(required);
-  }
-
-  /** Whether clients must sign. Blocks until that is known. */
-  boolean isRequired() throws IOException {
-    Boolean known = required;
-    if (known == null) {
-      known = requirement.holds();
-      required = known;
-    }
-    return known;
+    return true;
   }
 
   @Override
   public Caller admit(Handshake handshake, @Nullable Caller previous) throws NotAdmittedException {
     try {
-      if (isRequired()) {
-        verify(handshake.signature(), credentials.current());
-      }
+      verify(handshake.signature(), credentials.current());
       return handshake.claimed();
-    } catch (IOException | UncheckedIOException failed) {
+    } catch (UncheckedIOException failed) {
       throw new NotAdmittedException(
           NotAdmittedException.UNAVAILABLE, "Failed to reach DynamoDB: " + failed.getMessage());
     }

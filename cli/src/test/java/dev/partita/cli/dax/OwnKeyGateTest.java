@@ -1,8 +1,6 @@
 package dev.partita.cli.dax;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
 import dev.partita.client.Credentials;
@@ -10,10 +8,8 @@ import dev.partita.client.SignatureV4;
 import dev.partita.dax.port.Caller;
 import dev.partita.dax.port.Handshake;
 import dev.partita.dax.port.NotAdmittedException;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +17,7 @@ class OwnKeyGateTest {
   private static final Credentials OWN = new Credentials("own", "secret", Optional.empty());
   private static final String INVALID = "InvalidSignatureException";
 
-  private OwnKeyGate gate = new OwnKeyGate(OWN, () -> true, Clock.SYSTEM);
+  private final OwnKeyGate gate = new OwnKeyGate(OWN, Clock.SYSTEM);
 
   private static Handshake.Signature sign(String id, String secret, String service, int minutes) {
     long millis = Clock.SYSTEM.wallMillis() + minutes * 60_000L;
@@ -51,25 +47,5 @@ class OwnKeyGateTest {
     assertEquals(INVALID, outcome(sign("own", "secret", "dax", -16)));
     assertEquals(INVALID, outcome(sign("own", "secret", "dax", 600)));
     assertEquals(INVALID, outcome(new Handshake.Signature("own", "", "", null, null)));
-  }
-
-  @Test
-  void nobodyPassesUntilTheBackendHasSaidThatItIsOpen() {
-    AtomicBoolean reachable = new AtomicBoolean();
-    gate =
-        new OwnKeyGate(
-            OWN,
-            () -> {
-              if (!reachable.get()) {
-                throw new IOException("connection refused");
-              }
-              return false;
-            },
-            Clock.SYSTEM);
-    assertEquals(NotAdmittedException.UNAVAILABLE, outcome(null));
-    assertTrue(gate.isActive());
-    reachable.set(true);
-    assertEquals("admitted", outcome(null));
-    assertFalse(gate.isActive());
   }
 }
