@@ -1,5 +1,8 @@
 package dev.partita.server;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import dev.partita.base.Clock;
 import dev.partita.model.api.RequestContext;
 import dev.partita.protocol.WireCallback;
@@ -7,19 +10,22 @@ import dev.partita.protocol.WireHandler;
 import dev.partita.protocol.WireRequest;
 import dev.partita.protocol.WireResponse;
 import dev.partita.protocol.WireResponseSource;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the requests of programs, one line for each when its response is sent: operation, status,
- * time and body, and the error if there is one.
+ * Logs one line for each request when its response is sent: the operation, the status, the time,
+ * the tables and the type of an error. Bodies and messages contain items, so they are not logged.
  */
 final class RequestLog implements WireHandler {
   private static final Logger LOGGER = LoggerFactory.getLogger("request");
-  private static final int REQUEST_BYTES_MAX = 2_000;
-  private static final int ERROR_BYTES_MAX = 1_000;
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final int CHARACTERS_MAX = 1_000;
+  private static final int NAMES_MAX = 100;
   private static final int OK = 200;
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -36,39 +42,59 @@ final class RequestLog implements WireHandler {
     next.handle(context, request, new Logged(request, clock.monotonicNanos(), callback));
   }
 
-  private void write(String operation, String request, long startedNanos, WireResponse response) {
+  private void write(String operation, String tables, long startedNanos, WireResponse response) {
     double millis = (clock.monotonicNanos() - startedNanos) / NANOS_PER_MILLI;
-    String line = String.format("%s %d %.1f ms %s", operation, response.status(), millis, request);
-    LOGGER.info(
-        response.status() == OK ? line : line + " -> " + oneLine(response.body(), ERROR_BYTES_MAX));
+    String line = String.format("%s %d %.1f ms %s", operation, response.status(), millis, tables);
+    if (response.status() == OK) {
+      LOGGER.info(line.strip());
+    } else {
+      String type = names(response.body());
+      LOGGER.info(line.strip() + " -> " + type.substring(type.indexOf('#') + 1));
+    }
   }
 
   /** The last part of {@code DynamoDB_20120810.PutItem}. */
   private static String operation(@Nullable String target) {
-    if (target == null) {
-      return "-";
+    return target == null ? "-" : oneLine(target.substring(target.lastIndexOf('.') + 1));
+  }
+
+  /** The tables of a request, or the type of an error. An attribute's value is never a string. */
+  private static String names(byte[] body) {
+    Set<String> names = new LinkedHashSet<>();
+    try (JsonParser json = JSON.createParser(body)) {
+      while (json.nextToken() != null && names.size() < NAMES_MAX) {
+        String member = json.currentName();
+        if (json.hasToken(JsonToken.VALUE_STRING)
+            && ("TableName".equals(member) || "__type".equals(member))) {
+          names.add(json.getText());
+        } else if (json.hasToken(JsonToken.FIELD_NAME)
+            && json.getParsingContext().getNestingDepth() == 2
+            && "RequestItems".equals(json.getParsingContext().getParent().getCurrentName())) {
+          names.add(member);
+        }
+      }
+    } catch (IOException malformed) {
+      // The response says so.
     }
-    String name = target.substring(target.lastIndexOf('.') + 1);
-    return oneLine(name.getBytes(StandardCharsets.UTF_8), 100);
+    return oneLine(String.join(",", names));
   }
 
   /** Replaces line breaks and other control characters, which could be used to forge a line. */
-  private static String oneLine(byte[] body, int bytesMax) {
-    int length = Math.min(body.length, bytesMax);
-    String text =
-        new String(body, 0, length, StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}+", " ");
-    return length < body.length ? text + "... (" + body.length + " bytes)" : text;
+  private static String oneLine(String text) {
+    String shown =
+        text.length() > CHARACTERS_MAX ? text.substring(0, CHARACTERS_MAX) + "..." : text;
+    return shown.replaceAll("\\p{Cntrl}+", " ");
   }
 
   private final class Logged implements WireCallback {
     private final String operation;
-    private final String request;
+    private final String tables;
     private final long startedNanos;
     private final WireCallback callback;
 
     Logged(WireRequest request, long startedNanos, WireCallback callback) {
       this.operation = operation(request.target());
-      this.request = oneLine(request.body(), REQUEST_BYTES_MAX);
+      this.tables = names(request.body());
       this.startedNanos = startedNanos;
       this.callback = callback;
     }
@@ -80,13 +106,13 @@ final class RequestLog implements WireHandler {
             @Override
             public WireResponse encode() {
               WireResponse response = source.encode();
-              write(operation, request, startedNanos, response);
+              write(operation, tables, startedNanos, response);
               return response;
             }
 
             @Override
             public long retainedBytes() {
-              return source.retainedBytes() + request.length();
+              return source.retainedBytes() + tables.length();
             }
           });
     }
