@@ -122,6 +122,8 @@ spec:
               value: /certificates
             - name: PARTITA_AUTH
               value: required
+            # Only if the storage class encrypts: it lets tables be created with SSESpecification.
+            #- {name: PARTITA_ENCRYPTED_DISKS, value: "true"}
             - name: PARTITA_TLS_CERT
               value: /certificates/server.pem
             - name: PARTITA_TLS_KEY

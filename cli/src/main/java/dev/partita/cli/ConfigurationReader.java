@@ -8,8 +8,10 @@ import dev.partita.cli.SettingValues.Source;
 import dev.partita.cli.SettingValues.Value;
 import dev.partita.dax.DaxConfiguration;
 import dev.partita.engine.capacity.Capacities;
+import dev.partita.http.tls.TlsFiles;
 import dev.partita.monitoring.notification.NotificationSettings;
 import dev.partita.peer.certificate.CertificateFiles;
+import dev.partita.server.AuthChoice;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.DynamoDbLocal;
 import dev.partita.server.NodeConfiguration;
@@ -31,7 +33,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +41,6 @@ import org.jspecify.annotations.Nullable;
  * need code here.
  */
 final class ConfigurationReader {
-  /**
-   * Variables that are not settings: those of the launchers, and those that Kubernetes sets for a
-   * service named partita or partita-dax.
-   */
-  private static final Pattern OTHER_VARIABLES =
-      Pattern.compile("PARTITA_(CONFIG|COMMAND|JAVA_HOME|JAVA_OPTIONS|(DAX_)?(SERVICE|PORT)_.*)");
-
   private final SettingValues settings;
   private final Duration transitionDelay;
   private final List<String> errors = new ArrayList<>();
@@ -100,6 +94,7 @@ final class ConfigurationReader {
       throw new ConfigurationException(configuration.errors());
     }
     errors.addAll(ObjectStoreWiring.encryptionErrors(configuration));
+    errors.addAll(AuthChoice.errors(configuration));
     if (!errors.isEmpty()) {
       throw new ConfigurationException(errors);
     }
@@ -131,12 +126,13 @@ final class ConfigurationReader {
                 get(Settings.CAPACITY), get(Settings.PARTITION_LIMIT).intValue()))
         .notifications(notifications());
     ClusterConfiguration cluster = cluster();
+    TlsFiles tls = TlsOptions.tls(file(Settings.TLS_CERT), file(Settings.TLS_KEY), errors);
     builder
         .cluster(cluster)
         .backup(backup(data))
-        .dax(dax())
+        .dax(dax(tls))
         .access(access())
-        .tls(TlsOptions.tls(file(Settings.TLS_CERT), file(Settings.TLS_KEY), errors))
+        .tls(tls)
         .audit(audit());
     if (cluster != null && !isGroupCountSet()) {
       // One group fills its log entries best. The balancer adds more when they are needed.
@@ -173,21 +169,6 @@ final class ConfigurationReader {
   /** The warnings of {@link #read}. */
   List<String> warnings() {
     return settings.warnings();
-  }
-
-  /** Whether an environment variable that begins with PARTITA_ is known. */
-  static boolean isKnownVariable(String name) {
-    for (Setting<?> setting : Settings.all()) {
-      if (setting.environmentVariable().equals(name)) {
-        return true;
-      }
-    }
-    return OTHER_VARIABLES.matcher(name).matches();
-  }
-
-  /** The environment variables of all settings. */
-  static List<String> knownVariables() {
-    return Settings.all().stream().map(Setting::environmentVariable).toList();
   }
 
   private Value value(Setting<?> setting) {
@@ -299,8 +280,8 @@ final class ConfigurationReader {
     }
   }
 
-  /** Null without DAX. */
-  private @Nullable DaxSettings dax() {
+  /** Null without DAX. Without a certificate of its own, it uses that of {@code tls}. */
+  private @Nullable DaxSettings dax(@Nullable TlsFiles tls) {
     Value dax = value(Settings.DAX);
     if (!get(Settings.DAX)) {
       for (Setting<?> setting : Settings.all()) {
@@ -314,6 +295,11 @@ final class ConfigurationReader {
     Value port = value(Settings.DAX_PORT);
     String advertise = get(Settings.DAX_ADVERTISE);
     Path certificate = file(Settings.DAX_CERTIFICATE);
+    Path key = file(Settings.DAX_KEY);
+    if (certificate == null && key == null && tls != null) {
+      certificate = tls.certificate();
+      key = tls.key();
+    }
     boolean usesTlsPort = certificate != null && port.source() == Source.DEFAULT;
     DaxSettings settings =
         new DaxSettings(
@@ -322,7 +308,7 @@ final class ConfigurationReader {
             get(Settings.DAX_ITEM_TTL),
             get(Settings.DAX_QUERY_TTL),
             certificate,
-            file(Settings.DAX_KEY));
+            key);
     errors.addAll(settings.errors());
     return settings;
   }

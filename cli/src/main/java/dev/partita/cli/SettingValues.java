@@ -10,10 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the text of each setting from options, environment, file and defaults, in this order. */
 final class SettingValues {
+  /** Those of the launchers, and those that Kubernetes sets for a service named partita*. */
+  private static final Pattern OTHER_VARIABLES =
+      Pattern.compile(
+          "PARTITA_(CONFIG|COMMAND|JAVA_HOME|JAVA_OPTIONS|(\\w+_)?(SERVICE_(HOST|PORT(_\\w+)?)"
+              + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?))");
+
   private final Map<Setting<?>, String> options;
   private final Map<String, String> environment;
   private final Optional<Path> file;
@@ -50,6 +57,7 @@ final class SettingValues {
   /** Returns a value for every setting; the default if the given one is ambiguous. */
   Map<Setting<?>, Value> choose() {
     Map<String, FileValue> inFile = file.map(this::read).orElse(Map.of());
+    checkVariables();
     Map<Setting<?>, Value> values = new HashMap<>();
     for (Setting<?> setting : Settings.all()) {
       values.put(setting, choose(setting, inFile.get(setting.fileKey())));
@@ -62,6 +70,25 @@ final class SettingValues {
     return warnings;
   }
 
+  /** A misspelt variable would leave its setting, such as access control, at the default. */
+  private void checkVariables() {
+    List<String> known = Settings.all().stream().map(Setting::environmentVariable).toList();
+    for (String name : new TreeSet<>(environment.keySet())) {
+      if (name.startsWith("PARTITA_")
+          && !known.contains(name)
+          && !OTHER_VARIABLES.matcher(name).matches()
+          && !isServiceAddress(name)) {
+        errors.add("there is no setting " + name + Spelling.didYouMean(name, known));
+      }
+    }
+  }
+
+  /** Kubernetes sets PARTITA_PORT=tcp://10.0.0.1:8000 for a service named partita. */
+  private boolean isServiceAddress(String variable) {
+    return variable.endsWith("_PORT")
+        && environment.getOrDefault(variable, "").matches("(tcp|udp|sctp)://.*");
+  }
+
   private Map<String, FileValue> read(Path path) {
     Map<String, FileValue> inFile;
     try {
@@ -69,8 +96,7 @@ final class SettingValues {
           ConfigurationFile.read(
               path,
               key ->
-                  reportOverride(
-                      key,
+                  errors.add(
                       path
                           + ": "
                           + key
@@ -79,6 +105,9 @@ final class SettingValues {
     } catch (ConfigurationException e) {
       errors.addAll(e.errors());
       return Map.of();
+    }
+    if (inFile.isEmpty()) {
+      errors.add(path + " has no settings; start without the file to use the defaults");
     }
     List<String> known = Settings.all().stream().map(Setting::fileKey).toList();
     for (String key : new TreeSet<>(inFile.keySet())) {
@@ -97,11 +126,9 @@ final class SettingValues {
     }
     String name = setting.environmentVariable();
     String variable = environment.get(name);
-    // Kubernetes sets PARTITA_PORT=tcp://10.0.0.1:8000 for a service named partita.
-    if (variable != null && !(setting.parser().isPort() && variable.startsWith("tcp://"))) {
+    if (variable != null && !isServiceAddress(name)) {
       if (variable.isBlank() && inFile != null && !inFile.raw().isBlank()) {
-        reportOverride(
-            setting.fileKey(),
+        errors.add(
             "%s is empty and would override %s in %s; unset it, or give it a value"
                 .formatted(name, setting.fileKey(), file.orElseThrow()));
       }
@@ -112,11 +139,6 @@ final class SettingValues {
       return resolve(setting, new Value(Source.FILE, key, inFile.literal().orElse("")), inFile);
     }
     return byDefault(setting);
-  }
-
-  /** An override that is probably an accident is an error if it could turn access control off. */
-  private void reportOverride(String key, String message) {
-    (key.equals(Settings.AUTH.fileKey()) ? errors : warnings).add(message);
   }
 
   private static Value byDefault(Setting<?> setting) {

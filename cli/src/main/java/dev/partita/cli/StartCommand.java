@@ -78,7 +78,6 @@ final class StartCommand {
       configuration = reader.read();
       init = reader.init();
       report(reader.warnings());
-      warnOfVariables();
       report(arguments.remarks());
       if (!configuration.region().matches(AWS_REGION)) {
         report(
@@ -162,18 +161,6 @@ final class StartCommand {
 
   private void report(String line) {
     err.println("partita: " + Printable.line(line));
-  }
-
-  /** Warns of unknown variables: otherwise a misspelt setting would silently have no effect. */
-  private void warnOfVariables() {
-    for (String name : environment.keySet()) {
-      if (name.startsWith("PARTITA_") && !ConfigurationReader.isKnownVariable(name)) {
-        err.println(
-            "partita: there is no setting "
-                + name
-                + Spelling.didYouMean(name, ConfigurationReader.knownVariables()));
-      }
-    }
   }
 
   private ConfigurationReader reader(StartArguments arguments) {

@@ -31,7 +31,7 @@ final class TlsOptions {
     return file == null ? null : new AuditSettings(file, bytesMax);
   }
 
-  /** Says what is audited, and what TLS does not cover. */
+  /** Names the audit log and the certificate. */
   static void greet(PrintWriter out, NodeStarter.RunningNode node, NodeConfiguration settings) {
     AuditSettings audit = settings.audit();
     if (audit != null) {
@@ -45,9 +45,6 @@ final class TlsOptions {
     TlsFiles tls = settings.tls();
     if (tls != null) {
       out.println("tls   " + tls.certificate() + "; for a private authority, set AWS_CA_BUNDLE");
-      if (String.valueOf(node.daxUrl()).startsWith("dax://")) {
-        out.println("      DAX is not encrypted without --dax-certificate and --dax-key");
-      }
     }
   }
 }

@@ -74,14 +74,13 @@ class ConfigurationReaderTest {
   }
 
   @Test
-  void otherAccidentalOverridesStillWinWithAWarning() throws Exception {
+  void noOtherSettingIsOverriddenByAccident() throws Exception {
     ConfigurationReader reader =
         new ConfigurationReader(
             Map.of(),
             Map.of("PARTITA_INIT", ""),
             written("port: 1", "port: 2", "init: tables", "auth: open", "auth: open"),
             Duration.ZERO);
-    assertEquals(2, reader.read().port());
     assertEquals(
         List.of(
             file
@@ -90,7 +89,7 @@ class ConfigurationReaderTest {
             "PARTITA_INIT is empty and would override init in "
                 + file
                 + "; unset it, or give it a value"),
-        reader.warnings());
+        assertThrows(ConfigurationException.class, reader::read).errors());
   }
 
   @Test

@@ -249,8 +249,8 @@ class PartitaCommandTest {
             "PARTITA_COLOUR", "blue",
             "PARTITA_JAVA_HOME", "/java",
             "PARTITA_SERVICE_HOST", "10.0.0.1");
-    assertEquals(0, run((configuration, _) -> recordedNode(configuration), environment, "start"));
-    assertEquals(8000, started().port());
+    assertEquals(2, run((configuration, _) -> recordedNode(configuration), environment, "start"));
+    assertNull(started);
     assertEquals(
         List.of(
             "partita: there is no setting PARTITA_COLOUR",

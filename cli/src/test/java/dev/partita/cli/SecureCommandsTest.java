@@ -52,8 +52,7 @@ class SecureCommandsTest {
         new BackgroundCommand(
             words(
                 "start --port=0 --data=@/data --auth=required --init=@/init --audit-log=@/audit"
-                    + " --tls-cert=@/server.pem --tls-key=@/server.key --dax --dax-port=0"
-                    + " --dax-certificate=@/server.pem --dax-key=@/server.key"));
+                    + " --tls-cert=@/server.pem --tls-key=@/server.key --dax --dax-port=0"));
     url = server.await("ready");
   }
 

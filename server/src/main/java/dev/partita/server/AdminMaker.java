@@ -21,6 +21,7 @@ import dev.partita.server.dax.DaxNode;
 import dev.partita.server.heat.TableHeat;
 import dev.partita.server.region.NodeLinks;
 import dev.partita.server.region.RegionSettings;
+import dev.partita.server.setting.Settings;
 import dev.partita.vector.VectorService;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -102,7 +103,8 @@ record AdminMaker(
         groups.replicas(),
         link == null ? null : link.control(),
         network,
-        basics.configuration().testControls() ? basics.controls() : null);
+        basics.configuration().testControls() ? basics.controls() : null,
+        basics.configuration().get(Settings.ENCRYPTED_DISKS));
   }
 
   AdminEndpoint make() {

@@ -233,6 +233,7 @@ public final class Node implements AutoCloseable {
     return AccessControl.start(
         new AccessHost(
             configuration.access(),
+            AuthChoice.isMissing(configuration),
             configuration.host(),
             home.directory().path(),
             home.catalog(),

@@ -70,7 +70,10 @@ final class RegionServices {
         access.operations(backups.operations(operations(engine, monitoring, vectors)));
     AccountStorage account = basics.account();
     Database guarded =
-        account == null ? access.guard(engine) : guardAccount(region, account, access);
+        account == null
+            ? new EncryptionRequests(basics.configuration(), shared.access())
+                .guard(access.guard(engine))
+            : guardAccount(region, account, access);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
     Database checked =
         global == null

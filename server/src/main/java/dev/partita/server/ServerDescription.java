@@ -28,6 +28,11 @@ record ServerDescription(
   }
 
   @Override
+  public boolean reportsDefaultEncryption() {
+    return new EncryptionRequests(configuration, access).reportsDefault();
+  }
+
+  @Override
   public Inventory inventory() throws IOException {
     InventoryCollector collector = new InventoryCollector();
     try {

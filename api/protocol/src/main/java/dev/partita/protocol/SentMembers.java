@@ -34,6 +34,21 @@ public final class SentMembers {
     return member(name) instanceof Integer number ? number : null;
   }
 
+  /** A boolean; {@code absent} if it is absent. */
+  public boolean flag(String name, boolean absent) {
+    return member(name) instanceof Boolean flag ? flag : absent;
+  }
+
+  /** The structures among the members, including those in lists. */
+  public List<SentMembers> nested() {
+    return value.shape().members().stream()
+        .map(member -> value.get(member.index()))
+        .flatMap(each -> each instanceof List<?> list ? list.stream() : Stream.ofNullable(each))
+        .filter(StructureValue.class::isInstance)
+        .map(each -> new SentMembers((StructureValue) each))
+        .toList();
+  }
+
   /** The entries of a map whose values have this type; empty if it is absent. */
   @Internal
   public <T> Map<String, T> entries(String name, Class<T> type) {

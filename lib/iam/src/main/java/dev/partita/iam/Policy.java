@@ -166,6 +166,11 @@ public final class Policy {
     return false;
   }
 
+  /** Whether a statement has the effect Deny. */
+  public boolean hasDeny() {
+    return statements.stream().anyMatch(statement -> !statement.decision().allowed());
+  }
+
   List<Statement> statements() {
     return statements;
   }

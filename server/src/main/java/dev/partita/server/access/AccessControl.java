@@ -236,6 +236,11 @@ public final class AccessControl implements AutoCloseable {
       public boolean principalExists(String arn) {
         return checksNothing() || service().enforcer.principalExists(arn);
       }
+
+      @Override
+      public boolean isOpenByDefault() {
+        return host.isOpenByDefault() && checksNothing();
+      }
     };
   }
 

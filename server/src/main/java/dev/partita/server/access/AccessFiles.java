@@ -58,6 +58,15 @@ public final class AccessFiles {
     }
   }
 
+  /** Whether the stored mode of a data directory is {@code required}; false if it is unknown. */
+  public static boolean requiresSignatures(Path directory) {
+    try {
+      return Marker.read(directory).mode() == AuthMode.REQUIRED;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /** The home region's directory if {@code directory} is its {@code regions/NAME}; else null. */
   private static @Nullable Path homeOf(Path directory) {
     Path regions = directory.toAbsolutePath().normalize().getParent();

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What access control needs from its node.
  *
+ * @param isOpenByDefault whether the server keeps data, and no setting says who may use it
  * @param host the configured listen address
  * @param directory the data directory
  * @param catalog that of the home region
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AccessHost(
     AccessSettings settings,
+    boolean isOpenByDefault,
     String host,
     Path directory,
     TableCatalog catalog,

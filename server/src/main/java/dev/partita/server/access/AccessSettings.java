@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of access control.
  *
- * @param mode null keeps the stored mode, which is open in a new data directory
+ * @param mode the least mode; null keeps the stored mode, which is open in a new data directory
  * @param keyFile the keys that encrypt stored secrets; null for a file in the data directory
  * @param stalenessMax how long a node of a cluster trusts its identities without contact with the
  *     metadata leader; from {@link #STALENESS_DEFAULT} to a day

@@ -74,7 +74,7 @@ final class AccessUpkeep {
     this.resetKey = AccessFiles.readReset(host.directory());
     AuthMode given = host.settings().mode();
     this.floor = given == null ? AuthMode.OPEN : given;
-    this.fallback = given == null || isInCluster ? marker.mode() : given;
+    this.fallback = marker.mode();
   }
 
   /** The mode in force. */
@@ -108,19 +108,13 @@ final class AccessUpkeep {
     AuthMode given = host.settings().mode();
     if (given != null && given != mode()) {
       LOGGER.warn(
-          "--auth {} does not apply: the cluster's mode is {}, and only partita iam lowers it",
+          "--auth {} does not apply: the stored mode is {}, and only partita iam lowers it",
           given.text(),
           mode().text());
     }
   }
 
   private void startAlone() throws IOException {
-    AuthMode given = host.settings().mode();
-    AuthMode stored = state.identities().mode();
-    if (given != null && given.compareTo(stored) < 0) {
-      LOGGER.warn("--auth lowers the stored mode from {} to {}", stored.text(), given.text());
-      commands.require("set-mode", Map.of("Mode", given.text()));
-    }
     settle();
     Setup setup = state.identities().setup();
     if (setup != null && mode() != AuthMode.OPEN && !ring.hasKeyOf(setup.sealedSessionKey())) {

@@ -57,4 +57,5 @@ public record NodeParts(
     @Nullable LocalReplicas replicas,
     @Nullable NodeControl control,
     @Nullable PeerNetwork network,
-    @Nullable TestControls controls) {}
+    @Nullable TestControls controls,
+    boolean hasEncryptedDisks) {}

@@ -76,6 +76,7 @@ final class StatusCommand implements AdminCommand.Action {
         Instant.ofEpochMilli(now).toString(),
         (now - parts.started()) / MILLIS_PER_SECOND,
         parts.controls() == null ? "off" : "on",
+        parts.hasEncryptedDisks(),
         Version.text(),
         Version.commit(),
         ClockReports.status(parts.clock()),

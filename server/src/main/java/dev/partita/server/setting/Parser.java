@@ -79,11 +79,6 @@ public final class Parser<T> {
     return isPath;
   }
 
-  /** Whether the value is a port number. */
-  public boolean isPort() {
-    return equals(PORT);
-  }
-
   /** Whether the value has one element on each line, so that its option may be repeated. */
   public boolean isList() {
     return equals(FILES) || equals(ASSIGNMENTS);

@@ -33,7 +33,8 @@ public final class Settings {
               "127.0.0.1")
           .option("ADDRESS", "Address to listen on. Default: {default}; 0.0.0.0 for all.")
           .reference(
-              "listen address. The default also listens on ::1; `0.0.0.0` means all addresses");
+              "listen address. The default also listens on ::1; `0.0.0.0` means all addresses."
+                  + " Beyond loopback, a server [needs `auth`](../operate/security.md#modes)");
 
   public static final Setting<Integer> PORT =
       define("port", Parser.PORT, "8000")
@@ -213,10 +214,12 @@ public final class Settings {
   public static final Setting<String> AUTH =
       define("auth", Parser.text("(?i)open|warn|required|", "is not open, warn or required"), "")
           .combined()
-          .option("MODE", "open, warn or required. Default: the stored mode, at first open.")
+          .option(
+              "MODE",
+              "open, warn or required; never lowers the stored mode. Needed beyond loopback.")
           .reference(
               "`open`, `warn` or `required`: [access"
-                  + " control](../operate/security.md#modes). Without it the stored mode holds,"
+                  + " control](../operate/security.md#modes). It never lowers the stored mode,"
                   + " which is `open` in a new directory");
 
   public static final Setting<Optional<Path>> AUTH_KEY_FILE =
@@ -227,6 +230,13 @@ public final class Settings {
               "the [keys that encrypt stored"
                   + " secrets](../operate/security.md#stored-secrets); without it, `access.key` in"
                   + " the data directory");
+
+  public static final Setting<Boolean> ENCRYPTED_DISKS =
+      define("encrypted-disks", Parser.BOOLEAN, "false")
+          .flag("Declare that the server's disks are encrypted, so that tables may request it.")
+          .reference(
+              "declares that the [disks are encrypted](../operate/security.md#encrypted-disks),"
+                  + " which requests for encryption need in mode `required`");
 
   public static final Setting<Optional<Path>> TLS_CERT =
       define("tls-cert", Parser.FILE, "")
@@ -328,8 +338,9 @@ public final class Settings {
 
   public static final Setting<Boolean> LOG_REQUESTS =
       define("log-requests", Parser.BOOLEAN, "false")
-          .flag("Log every request on one line.")
-          .reference("log one line per request");
+          .flag("Log the operation, tables and outcome of every request.")
+          .reference(
+              "log the operation, tables and outcome of each request; `inspect` shows values");
 
   public static final Setting<Boolean> INSPECT =
       define("inspect", Parser.BOOLEAN, "false")
@@ -448,8 +459,10 @@ public final class Settings {
   public static final Setting<Optional<Path>> DAX_CERTIFICATE =
       define("dax-certificate", Parser.FILE, "")
           .combined()
-          .option("FILE", "A PEM certificate chain: serve daxs://.")
-          .reference("PEM file with a certificate chain; the port then serves `daxs://`");
+          .option("FILE", "A PEM certificate chain: serve daxs://. Default: --tls-cert.")
+          .reference(
+              "PEM file with a certificate chain, by default `tls-cert`; the port then serves"
+                  + " `daxs://`");
 
   public static final Setting<Optional<Path>> DAX_KEY =
       define("dax-key", Parser.FILE, "")

@@ -58,6 +58,7 @@ class AdministratorFileTest {
         AccessControl.start(
             new AccessHost(
                 new AccessSettings(mode, null),
+                /* isOpenByDefault= */ false,
                 "127.0.0.1",
                 data,
                 metadata.catalog(),

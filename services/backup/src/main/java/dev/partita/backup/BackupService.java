@@ -3,6 +3,7 @@ package dev.partita.backup;
 import dev.partita.backup.archive.Archives;
 import dev.partita.backup.archive.Recovery;
 import dev.partita.backup.archiver.Archiver;
+import dev.partita.backup.disaster.DatabaseSource;
 import dev.partita.backup.disaster.Databases;
 import dev.partita.backup.encryption.ArchiveEncryption;
 import dev.partita.backup.job.EngineAccess;
@@ -66,6 +67,7 @@ public final class BackupService {
   private final @Nullable Workers storeReview;
   private final Archives archives;
   private final Databases databases;
+  private final DatabaseSource database;
   private final ParallelReads reads;
   private final PartHost parts;
   private final LongAdder gaps = new LongAdder();
@@ -98,6 +100,7 @@ public final class BackupService {
       HeapBudget heap,
       PartHost parts) {
     this.reads = reads;
+    this.database = extensions.database();
     this.parts = parts;
     requests.allowCoreThreadTimeOut(true);
     this.owners = owners;
@@ -253,6 +256,11 @@ public final class BackupService {
 
   public ObjectStores stores() {
     return stores;
+  }
+
+  /** The server that hosts this service. */
+  public DatabaseSource database() {
+    return database;
   }
 
   public ArchiveEncryption encryption() {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * ClusterReport}.
  *
  * @param time in ISO 8601
+ * @param encryptedDisks what the operator has declared; null from a node of the last release
  * @param version null from a node that is too old to report it, as is {@code commit}
  * @param clock null while the node trusts its clock
  * @param health null on a single server, and from a node that is too old to report it
@@ -27,6 +28,7 @@ public record NodeStatus(
     String time,
     long uptimeSeconds,
     String testControls,
+    @Nullable Boolean encryptedDisks,
     @Nullable String version,
     @Nullable String commit,
     @Nullable ClockStatus clock,
@@ -48,6 +50,7 @@ public record NodeStatus(
         time,
         uptimeSeconds,
         testControls,
+        encryptedDisks,
         version,
         commit,
         clock,
@@ -69,6 +72,7 @@ public record NodeStatus(
         time,
         uptimeSeconds,
         testControls,
+        encryptedDisks,
         version,
         commit,
         clock,

@@ -44,6 +44,11 @@ public interface Enforcement {
   /** Whether a resource policy may name this user or role of the account. */
   boolean principalExists(String arn);
 
+  /** Whether policies apply to nobody although the operator has not chosen that. */
+  default boolean isOpenByDefault() {
+    return false;
+  }
+
   /** The limit of what all policies cache; null for none. */
   @Internal
   default @Nullable SelectionBudget selections() {

@@ -180,6 +180,11 @@ public final class TableAccess {
     }
 
     @Override
+    public boolean isOpenByDefault() {
+      return enforcement.isOpenByDefault();
+    }
+
+    @Override
     public boolean mayReplace(
         RequestContext context, String arn, Map<String, String> tags, Policy policy) {
       Requester requester = enforcement.requester(context);

@@ -9,6 +9,9 @@ public interface PolicyAuthors {
   /** Whether a policy may name this user or role of the account. */
   boolean exists(String arn);
 
+  /** Whether policies apply to nobody although the operator has not chosen that. */
+  boolean isOpenByDefault();
+
   /** Whether the caller could put another policy on a resource once it has {@code policy}. */
   boolean mayReplace(RequestContext context, String arn, Map<String, String> tags, Policy policy);
 }

@@ -74,7 +74,13 @@ public final class ResourcePolicies {
       throw ApiException.validation(
           "Resource policies need format 5: upgrade all nodes and run partita cluster finalize");
     }
-    return PolicyRules.check(arn, document, authors);
+    Policy policy = PolicyRules.check(arn, document, authors);
+    if (policy.hasDeny() && authors.isOpenByDefault()) {
+      throw ApiException.validation(
+          "This server is open, so the policy's Deny would have no effect. Start it with --auth"
+              + " required to enforce policies, or with --auth open to store them only");
+    }
+    return policy;
   }
 
   private PolicyHolder find(String text) {

@@ -2,7 +2,7 @@ package dev.partita.backup.disaster;
 
 import java.io.IOException;
 
-/** What the server contributes to a {@link DatabaseRecord}. */
+/** What the server contributes to a {@link DatabaseRecord} and to the description of an export. */
 public interface DatabaseSource {
   /** Of a database that has only tables. */
   DatabaseSource NONE = new DatabaseSource() {};
@@ -10,6 +10,11 @@ public interface DatabaseSource {
   /** Tells operators where the database runs. */
   default String label() {
     return "";
+  }
+
+  /** Whether an export that names no encryption reports AES256, as on AWS. */
+  default boolean reportsDefaultEncryption() {
+    return true;
   }
 
   /** The present identities, alarms and auto scaling. May block. */

@@ -80,8 +80,10 @@ final class S3Store implements ObjectStore {
             () -> new ByteArrayInputStream(content, 0, length), length, "application/octet-stream");
     try {
       PutObjectResponse response = call(key, client -> client.putObject(request, body));
-      if (response.serverSideEncryptionAsString() == null) {
-        stores.warnUnencrypted(bucket.name());
+      if (bucket.sseAlgorithm() != null && response.serverSideEncryptionAsString() == null) {
+        throw new ObjectStoreException(
+            ObjectStoreException.Reason.UNSUPPORTED,
+            "The object store did not confirm the encryption that S3SseAlgorithm asks for");
       }
       return unquote(response.eTag());
     } catch (IOException failed) {

@@ -3,17 +3,11 @@ package dev.partita.backup.store;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Buckets of Amazon S3 or a compatible store. The SDK loads on the first request. */
 public final class S3Stores implements ObjectStores {
-  private static final int WARNINGS_MAX = 100;
-
-  private final Set<String> unencrypted = new HashSet<>();
   private final @Nullable URI endpoint;
   private final String region;
   private final String archiveBucket;
@@ -74,17 +68,6 @@ public final class S3Stores implements ObjectStores {
       client = S3Store.connect(endpoint, region, idleTimeout);
     }
     return client;
-  }
-
-  /** Once for each bucket: the API reports AES256 even if the request named no encryption. */
-  synchronized void warnUnencrypted(String bucket) {
-    if (unencrypted.size() < WARNINGS_MAX && unencrypted.add(bucket)) {
-      LoggerFactory.getLogger(S3Stores.class)
-          .warn(
-              "The object store did not confirm that it encrypts files in bucket {}; enable the"
-                  + " bucket's default encryption",
-              bucket);
-    }
   }
 
   @Override

@@ -67,6 +67,7 @@ class StoredModeTest {
     for (Path file : List.of(credentials, data().resolve("access.key"))) {
       assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
+    AwsCredentials administrator = ClosedServer.read(credentials);
     Files.delete(credentials);
     assertNowhere(key.secretAccessKey(), data());
     try (ClosedServer server = start(data(), null, null)) {
@@ -75,6 +76,12 @@ class StoredModeTest {
       assertFalse(Files.exists(credentials));
     }
     try (ClosedServer server = start(data(), AuthMode.OPEN, null)) {
+      server.listTables().expect(400, MISSING);
+      Call.admin(server.endpoint(), "iam/set-mode", "{\"Mode\":\"open\"}")
+          .signed(administrator, "partita")
+          .expect(200, "open");
+    }
+    try (ClosedServer server = start(data(), null, null)) {
       server.listTables().expect(200, "TableNames");
     }
   }

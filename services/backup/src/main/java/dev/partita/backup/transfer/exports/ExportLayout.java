@@ -1,5 +1,6 @@
 package dev.partita.backup.transfer.exports;
 
+import dev.partita.backup.disaster.DatabaseSource;
 import dev.partita.backup.job.PermanentFailure;
 import dev.partita.backup.job.RecordJson;
 import dev.partita.backup.store.ObjectStore;
@@ -80,7 +81,8 @@ final class ExportLayout {
   }
 
   /** Writes the manifests of a job that has ended. The summary comes last: readers wait for it. */
-  void writeManifests(ObjectStore store, List<Files> files, String arn, String tableArn)
+  void writeManifests(
+      ObjectStore store, List<Files> files, String arn, String tableArn, DatabaseSource database)
       throws IOException {
     OutputBuffer manifest = new OutputBuffer(1024);
     for (Files part : files) {
@@ -90,7 +92,7 @@ final class ExportLayout {
     }
     upload(store, "manifest-files", manifest);
     manifest.clear();
-    manifest.write(RecordJson.write(summary(arn, tableArn)));
+    manifest.write(RecordJson.write(summary(arn, tableArn, database)));
     upload(store, "manifest-summary", manifest);
   }
 
@@ -100,7 +102,8 @@ final class ExportLayout {
     content.upload(store, folder + name + ".json");
   }
 
-  private Map<String, @Nullable Object> summary(String arn, String tableArn) {
+  private Map<String, @Nullable Object> summary(
+      String arn, String tableArn, DatabaseSource database) {
     ExportRequest.Incremental incremental = request.incremental();
     Map<String, @Nullable Object> summary = new LinkedHashMap<>();
     summary.put("version", incremental == null ? "2020-06-30" : "2023-08-01");
@@ -117,7 +120,7 @@ final class ExportLayout {
     }
     summary.put("s3Bucket", request.target().bucket());
     summary.put("s3Prefix", request.target().prefix());
-    summary.put("s3SseAlgorithm", request.encryption());
+    summary.put("s3SseAlgorithm", request.encryption(database));
     summary.put("s3SseKmsKeyId", request.target().kmsKeyId());
     summary.put("manifestFilesS3Key", folder + "manifest-files.json");
     summary.put("billedSizeBytes", job.billedBytes());

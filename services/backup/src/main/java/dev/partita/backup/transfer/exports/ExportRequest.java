@@ -1,5 +1,6 @@
 package dev.partita.backup.transfer.exports;
 
+import dev.partita.backup.disaster.DatabaseSource;
 import dev.partita.backup.transfer.FileFormat;
 import dev.partita.backup.transfer.S3Location;
 import dev.partita.backup.transfer.TableArn;
@@ -66,14 +67,17 @@ record ExportRequest(
             token.get(input));
   }
 
-  S3Location.Encryption encryption() {
-    return Objects.requireNonNullElse(target.encryption(), S3Location.Encryption.AES256);
+  /** The algorithm to report; null if the files may be unencrypted. */
+  S3Location.@Nullable Encryption encryption(DatabaseSource database) {
+    return target.encryption() == null && database.reportsDefaultEncryption()
+        ? S3Location.Encryption.AES256
+        : target.encryption();
   }
 
   /** Checks the rules that need no table. */
   void check() {
     require(
-        target.kmsKeyId() == null || encryption() == S3Location.Encryption.KMS,
+        target.kmsKeyId() == null || target.encryption() == S3Location.Encryption.KMS,
         "KMS Key Id is not supported for this encryption type");
     require(!"".equals(target.prefix()), "S3Prefix cannot be empty");
     if (incremental == null) {

@@ -159,7 +159,7 @@ public final class Exports extends TransferJobs<ExportJob> {
     request
         .target()
         .addTo(members, "S3Prefix")
-        .add("S3SseAlgorithm", request.encryption())
+        .add("S3SseAlgorithm", request.encryption(service.database()))
         .add("TableArn", tableArn(job))
         .add("TableId", state.tableUuid())
         .add("ClientToken", request.clientToken())
@@ -248,7 +248,7 @@ public final class Exports extends TransferJobs<ExportJob> {
     }
     long ended = now();
     new ExportLayout(job.with(job.state().ended(ended, null), job.progress()))
-        .writeManifests(store, files, arn(job), tableArn(job));
+        .writeManifests(store, files, arn(job), tableArn(job), service.database());
     end(job, ended, null);
   }
 

@@ -14,17 +14,14 @@ import dev.partita.model.api.TableClass;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /** What CreateTable and UpdateTable accept as settings, and what becomes of them. */
 public final class TableSettingsRules {
   private static final long UNITS_MAX = 1_000_000_000_000L;
 
   private final ServerIdentity identity;
-  private final AtomicBoolean warnedOfEncryption = new AtomicBoolean();
 
   public TableSettingsRules(ServerIdentity identity) {
     this.identity = identity;
@@ -105,10 +102,6 @@ public final class TableSettingsRules {
     }
     if (asked.sseType() == null && asked.kmsMasterKeyId() != null) {
       throw ApiException.invalidValues("SSEType KMS is required if KMSMasterKeyId is specified");
-    }
-    if (!warnedOfEncryption.getAndSet(true)) {
-      LoggerFactory.getLogger(TableSettingsRules.class)
-          .warn("SSESpecification is only recorded: to encrypt data at rest, encrypt the disk");
     }
     return new Encryption(SseType.KMS, keyArn(identity, asked.kmsMasterKeyId()));
   }
