@@ -84,8 +84,21 @@ final class FollowerWatch implements RequestGuard.Group {
         .append(request, conflictIndex -> check(request, member, conflictIndex))
         .thenApply(reply -> {
           awaitDurable(member, reply.getMatchIndex());
-          return withTime(reply);
+          return withTime(withOwnCommit(member, reply));
         });
+  }
+
+  /**
+   * Ratis replies with the leader's commit index, although its own stops at the last durable entry.
+   * Peers take that number as proof of a durable log. A direct append needs no correction, because
+   * its reply waits for the flush of its last entry.
+   */
+  private static AppendEntriesReplyProto withOwnCommit(
+      RaftMember member, AppendEntriesReplyProto reply) {
+    long committed = member.division.getRaftLog().getLastCommittedIndex();
+    return reply.getFollowerCommit() > committed
+        ? reply.toBuilder().setFollowerCommit(committed).build()
+        : reply;
   }
 
   /** Adds this replica's time, from which the leader dates its next requests. */

@@ -222,6 +222,26 @@ class ReplicaOrderTest {
     assertTrue(heartbeat.join().getServerReply().getSuccess());
   }
 
+  /** Peers would take the replica for an old copy if it crashed before its disk caught up. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aReplyReportsOnlyDurableEntriesAsCommitted(boolean isOrdered) throws Exception {
+    useOrder(isOrdered);
+    RaftLog entries = division.getRaftLog();
+    append(1, null, -1, configuration(1, 0)).join();
+
+    try (StalledLog stalled = new StalledLog(entries)) {
+      var _ = append(1, TermIndex.valueOf(1, 0), -1, configuration(1, 1));
+      TestCluster.await(stalled::isStalled);
+      var _ = append(1, TermIndex.valueOf(1, 1), -1, configuration(1, 2));
+
+      AppendEntriesReplyProto heartbeat = append(1, TermIndex.valueOf(1, 2), 2).join();
+
+      assertEquals(1, entries.getFlushIndex());
+      assertEquals(isOrdered ? 1 : 2, heartbeat.getFollowerCommit());
+    }
+  }
+
   /** Each term has a segment of its own, and the cache keeps only one closed segment. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
