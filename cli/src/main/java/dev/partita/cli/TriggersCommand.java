@@ -1,11 +1,14 @@
 package dev.partita.cli;
 
+import static dev.partita.cli.options.OptionRules.refuse;
+
 import dev.partita.base.arn.ResourcePath;
 import dev.partita.cli.functions.TemplateTriggers;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.TemplateOptions;
 import dev.partita.client.Endpoint;
+import dev.partita.migrate.remote.AwsHosts;
 import dev.partita.triggers.CommandTarget;
 import dev.partita.triggers.EventName;
 import dev.partita.triggers.FunctionTarget;
@@ -28,6 +31,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -56,7 +60,7 @@ import picocli.CommandLine.Spec;
       "",
       "Each record is delivered at least once, the records of an item in order.",
       "Exit code: 0 after SIGTERM or Ctrl-C and at the end of a disabled stream, 1 for",
-      "a failure, 2 for wrong options."
+      "a failure or lost records, 2 for wrong options."
     })
 final class TriggersCommand implements Callable<Integer> {
 
@@ -224,25 +228,27 @@ final class TriggersCommand implements Callable<Integer> {
   }
 
   /** What a template sets itself, or has no use for. */
-  private static final List<String> NOT_FOR_TEMPLATES =
-      List.of(
-          "--handler",
-          "--url",
-          "--header",
-          "--checkpoint",
-          "--start",
-          "--batch-size",
-          "--batch-window",
-          "--event",
-          "--filter",
-          "--parallelization-factor",
-          "--retries",
-          "--max-record-age",
-          "--bisect-on-error",
-          "--report-batch-item-failures");
+  private static final String[] NOT_FOR_TEMPLATES = {
+    "--handler",
+    "--url",
+    "--header",
+    "--checkpoint",
+    "--take-over",
+    "--start",
+    "--batch-size",
+    "--batch-window",
+    "--event",
+    "--filter",
+    "--parallelization-factor",
+    "--retries",
+    "--max-record-age",
+    "--bisect-on-error",
+    "--report-batch-item-failures"
+  };
 
-  private static final List<String> ONLY_FOR_TEMPLATES =
-      List.of("--function", "--ignore", "--control", "--parameter", "--table-name");
+  private static final String[] ONLY_FOR_TEMPLATES = {
+    "--function", "--ignore", "--control", "--parameter", "--table-name"
+  };
 
   private final Map<String, String> environment;
   private final StopSignal stopSignal;
@@ -289,6 +295,13 @@ final class TriggersCommand implements Callable<Integer> {
               + " partita-triggers-TABLE.checkpoint.")
   private @Nullable Path checkpoint;
 
+  @Option(
+      names = "--take-over",
+      paramLabel = "ID",
+      description =
+          "Continues from the checkpoint of this consumer, after a change of target or filters.")
+  private @Nullable String predecessor;
+
   @Mixin private BatchOptions batch = new BatchOptions();
 
   @Mixin private FailureOptions failures = new FailureOptions();
@@ -313,7 +326,7 @@ final class TriggersCommand implements Callable<Integer> {
       if (stream.template != null) {
         return runTemplate(stream.template, parsed.commandLine());
       }
-      refuse(ONLY_FOR_TEMPLATES, "requires --template", parsed.commandLine());
+      refuseUnused(parsed.commandLine());
       TriggerSettings settings = read();
       URI target = url;
       String handler = function;
@@ -342,21 +355,23 @@ final class TriggersCommand implements Callable<Integer> {
     }
   }
 
-  private static void refuse(List<String> options, String reason, CommandLine parsed) {
-    for (String option : options) {
-      if (parsed.getParseResult().hasMatchedOption(option)) {
-        throw new IllegalArgumentException(option + " " + reason);
-      }
+  private void refuseUnused(CommandLine parsed) {
+    refuse(parsed, "requires --template", ONLY_FOR_TEMPLATES);
+    if (url == null) {
+      refuse(parsed, "requires --url", "--header");
+    }
+    if (failures.retries == -1 && failures.ageSeconds == -1) {
+      refuse(parsed, "requires --retries or --max-record-age", "--dead-letter-file");
     }
   }
 
   private int runTemplate(Path source, CommandLine parsed) {
-    refuse(NOT_FOR_TEMPLATES, "cannot be combined with --template", parsed);
+    refuse(parsed, "cannot be combined with --template", NOT_FOR_TEMPLATES);
     if (!command.isEmpty()) {
       throw new IllegalArgumentException("a command cannot be combined with --template");
     }
     if (functions.isControlled) {
-      refuse(List.of("--stop-timeout"), "cannot be combined with --control", parsed);
+      refuse(parsed, "cannot be combined with --control", "--stop-timeout");
     }
     boolean hasTimeout = parsed.getParseResult().hasMatchedOption("--delivery-timeout");
     TemplateTriggers.Settings settings =
@@ -376,9 +391,6 @@ final class TriggersCommand implements Callable<Integer> {
 
   private int runFunction(TriggerSettings settings, String handler, PrintWriter err)
       throws InterruptedException {
-    if (!headers.isEmpty()) {
-      throw new IllegalArgumentException("--header requires --url");
-    }
     FunctionTarget.Settings code =
         new FunctionTarget.Settings(
             handler,
@@ -388,7 +400,11 @@ final class TriggersCommand implements Callable<Integer> {
             failures.reportsItemFailures);
     FunctionTarget target;
     try {
-      target = FunctionTarget.start(code, System.out, System.err);
+      // AWS serves streams on a host of their own, and the handler's SDK finds AWS by itself.
+      URI address = settings.source().endpoint();
+      target =
+          FunctionTarget.start(
+              code, AwsHosts.isAws(address) ? null : address, System.out, System.err);
     } catch (IOException failed) {
       err.println(Printable.line("partita triggers: " + failed.getMessage()));
       return 1;
@@ -402,13 +418,19 @@ final class TriggersCommand implements Callable<Integer> {
   private int run(TriggerSettings settings, TriggerHandler handler, PrintWriter err)
       throws InterruptedException {
     TriggerConsumer consumer = new TriggerConsumer(settings, handler);
+    if (predecessor != null) {
+      consumer.takeOver(predecessor);
+    }
+    Consumer<String> report = line -> err.println(Printable.line("partita triggers: " + line));
+    report.accept("reads " + settings.source().endpoint());
     stopSignal.onStop(consumer::stop);
     try {
       TriggerConsumer.End end = consumer.run();
-      err.println("partita triggers: " + words(end) + ": " + consumer.progress());
-      return 0;
+      report.accept(words(end) + ": " + consumer.progress());
+      long givenUp = consumer.progress().givenUpRecords();
+      return TemplateTriggers.exitCode(givenUp, settings.failures().deadLetters(), report);
     } catch (TriggerException e) {
-      err.println(Printable.line("partita triggers: " + e.getMessage()));
+      report.accept(String.valueOf(e.getMessage()));
       return 1;
     }
   }
@@ -450,13 +472,16 @@ final class TriggersCommand implements Callable<Integer> {
   }
 
   private Map<String, String> headers() {
-    Map<String, String> read = new TreeMap<>();
+    Map<String, String> read = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (String header : headers) {
       int colon = header.indexOf(':');
       if (colon < 1) {
         throw new IllegalArgumentException("not a header: " + header);
       }
-      read.put(header.substring(0, colon).strip(), header.substring(colon + 1).strip());
+      String name = header.substring(0, colon).strip();
+      if (read.put(name, header.substring(colon + 1).strip()) != null) {
+        throw new IllegalArgumentException("--header gives " + name + " twice");
+      }
     }
     return read;
   }

@@ -371,7 +371,8 @@ class PartitaCommandTest {
             + " --max-record-age 60 --retries 3 --bisect-on-error sh -c true --unknown";
     assertEquals(0, run(words.split(" ", -1)), err.toString());
     assertEquals(
-        "partita triggers: stopped: 0 records delivered in 0 batches, 0 retries,"
+        "partita triggers: reads http://127.0.0.1:1\n"
+            + "partita triggers: stopped: 0 records delivered in 0 batches, 0 retries,"
             + " 0 records given up\n",
         err.toString());
   }

@@ -44,6 +44,7 @@ public final class TemplateTriggers {
   private final OutputStream handlerOutput;
   private final Deployment deployment;
   private final Set<String> usedIgnores = new HashSet<>();
+  private long givenUpRecords;
 
   /**
    * The command's options.
@@ -111,14 +112,27 @@ public final class TemplateTriggers {
       report.accept(String.valueOf(failed.getMessage()));
       return 1;
     }
-    return 0;
+    return exitCode(givenUpRecords, settings.deadLetters, report);
+  }
+
+  /** The exit code of a run that has ended normally: 1, with a message, if it has lost records. */
+  public static int exitCode(long givenUp, Optional<Path> deadLetters, Consumer<String> report) {
+    if (givenUp == 0 || deadLetters.isPresent()) {
+      return 0;
+    }
+    report.accept(givenUp + " records were given up and not saved; --dead-letter-file saves them");
+    return 1;
   }
 
   private void deliver(List<TriggerGroup.Trigger> triggers)
       throws TriggerException, InterruptedException {
-    try (TriggerGroup group = TriggerGroup.start(triggers, START_MAX)) {
+    report.accept("reads " + settings.endpoint.address());
+    TriggerGroup group = TriggerGroup.start(triggers, START_MAX);
+    try (group) {
       triggers.forEach(trigger -> report.accept("running " + trigger.name()));
       group.awaitEnd();
+    } finally {
+      givenUpRecords = group.givenUp();
     }
     report.accept("the streams are disabled and were read to their ends");
   }

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,13 +33,15 @@ import org.jspecify.annotations.Nullable;
  * object with a position for each shard: {@code {"after":"4711"}}, {@code {"finished":true}},
  * {@code {"trimHorizon":true}} or {@code {"latestSince":"2026-01-01T00:00:00Z"}}. The optional
  * object {@code times} has the {@link ShardTimes} of shards, as {@code existedAt} and {@code
- * currentAt}; earlier releases skip it.
+ * currentAt}, and the optional object {@code consumer} the {@code id} and {@code label} of a {@link
+ * ConsumerIdentity}; earlier releases skip both.
  */
 final class Checkpoints implements AutoCloseable {
   private static final int VERSION = 1;
 
   private final @Nullable Path file;
   private final String streamArn;
+  private final @Nullable ConsumerIdentity consumer;
   private final @Nullable LockedFile lockFile;
   private final Object state = new Object();
   private final Map<String, Position> positions;
@@ -58,6 +61,7 @@ final class Checkpoints implements AutoCloseable {
     this.file = file;
     this.streamArn = streamArn;
     this.lockFile = lockFile;
+    this.consumer = contents.consumer;
     this.positions = contents.positions;
     this.times = contents.times;
   }
@@ -70,20 +74,50 @@ final class Checkpoints implements AutoCloseable {
   /**
    * Takes the lock and reads the file if it exists.
    *
+   * @param predecessor the id of another consumer whose checkpoint this one may take over
    * @throws TriggerException if another consumer has the lock, or if the file belongs to another
-   *     stream or has another format
+   *     stream or consumer, or has another format
    */
-  static Checkpoints open(Path file, String streamArn) throws IOException, TriggerException {
+  static Checkpoints open(
+      Path file, String streamArn, ConsumerIdentity consumer, @Nullable String predecessor)
+      throws IOException, TriggerException {
     Path absolute = file.toAbsolutePath().normalize();
     LockedFile lockFile = lock(absolute);
     try {
       boolean isNew = !Files.exists(absolute);
+      if (isNew && predecessor != null) {
+        throw new TriggerException("there is no checkpoint " + absolute + " to take over");
+      }
       Contents contents = isNew ? new Contents() : read(absolute, streamArn);
-      return new Checkpoints(absolute, streamArn, lockFile, contents, isNew);
+      ConsumerIdentity owner = contents.consumer;
+      boolean isOwn = owner != null && owner.id().equals(consumer.id());
+      if (owner != null && !isOwn && !owner.id().equals(predecessor)) {
+        // A command that has never delivered anything is usually corrected next.
+        if (!contents.positions.values().stream()
+            .allMatch(Position.TrimHorizon.class::isInstance)) {
+          throw foreign(absolute, owner);
+        }
+        contents = new Contents();
+        isNew = true;
+      }
+      contents.consumer = consumer;
+      Checkpoints opened = new Checkpoints(absolute, streamArn, lockFile, contents, isNew);
+      if (!isNew && !isOwn) {
+        opened.saveAll(Map.of());
+      }
+      return opened;
     } catch (IOException | TriggerException e) {
       lockFile.close();
       throw e;
     }
+  }
+
+  private static TriggerException foreign(Path file, ConsumerIdentity owner) {
+    return new TriggerException(
+        ("the checkpoint %s belongs to another consumer (%s), with another target or other filters;"
+                + " give this one its own with --checkpoint FILE, or add --take-over %s to continue"
+                + " where that one stopped")
+            .formatted(file, owner.label(), owner.id()));
   }
 
   private static LockedFile lock(Path file) throws IOException, TriggerException {
@@ -127,6 +161,7 @@ final class Checkpoints implements AutoCloseable {
   private static final class Contents {
     private int version;
     private @Nullable String streamArn;
+    private @Nullable ConsumerIdentity consumer;
     private final Map<String, Position> positions = new HashMap<>();
     private final Map<String, ShardTimes> times = new HashMap<>();
 
@@ -134,11 +169,22 @@ final class Checkpoints implements AutoCloseable {
       switch (name) {
         case "version" -> version = parser.getIntValue();
         case "streamArn" -> streamArn = JsonFields.string(parser);
+        case "consumer" -> consumer = consumer(parser);
         case "shards" ->
             JsonFields.object(parser, shardId -> positions.put(shardId, position(parser)));
         case "times" -> JsonFields.object(parser, shardId -> times.put(shardId, times(parser)));
         default -> parser.skipChildren();
       }
+    }
+
+    private static ConsumerIdentity consumer(JsonParser parser) throws IOException {
+      Map<String, String> members = new HashMap<>();
+      JsonFields.object(parser, name -> members.put(name, JsonFields.string(parser)));
+      String id = members.get("id");
+      if (id == null) {
+        throw new JsonParseException(parser, "a consumer without an id");
+      }
+      return new ConsumerIdentity(id, members.getOrDefault("label", id));
     }
 
     private static ShardTimes times(JsonParser parser) throws IOException {
@@ -189,6 +235,15 @@ final class Checkpoints implements AutoCloseable {
   Set<String> shardIds() {
     synchronized (state) {
       return Set.copyOf(positions.keySet());
+    }
+  }
+
+  /** The shards that have a position or times. */
+  Set<String> visitedShardIds() {
+    synchronized (state) {
+      Set<String> ids = new HashSet<>(positions.keySet());
+      ids.addAll(times.keySet());
+      return ids;
     }
   }
 
@@ -264,6 +319,12 @@ final class Checkpoints implements AutoCloseable {
       json.writeStartObject();
       json.writeNumberField("version", VERSION);
       json.writeStringField("streamArn", streamArn);
+      if (consumer != null) {
+        json.writeObjectFieldStart("consumer");
+        json.writeStringField("id", consumer.id());
+        json.writeStringField("label", consumer.label());
+        json.writeEndObject();
+      }
       json.writeObjectFieldStart("shards");
       for (Map.Entry<String, Position> shard : snapshot.entrySet()) {
         json.writeObjectFieldStart(shard.getKey());

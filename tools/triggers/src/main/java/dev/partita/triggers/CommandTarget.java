@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a command for each batch. Its standard input is the event that a Lambda function would
- * receive. Exit code 0 means success. The command's output is passed on immediately; if the command
- * fails, the last part of it becomes the cause in the log.
+ * receive. Exit code 0 means success, if the command has read the event. The command's output is
+ * passed on immediately; if the command fails, the last part of it becomes the cause in the log.
  */
 public final class CommandTarget implements TriggerHandler {
   private static final int ANSWER_BYTES_MAX = 1 << 20;
@@ -71,6 +70,10 @@ public final class CommandTarget implements TriggerHandler {
     return Files.isRegularFile(file) && Files.isExecutable(file);
   }
 
+  List<String> command() {
+    return command;
+  }
+
   @Override
   public DeliveryOutcome handle(StreamBatch batch) throws IOException, InterruptedException {
     Process process =
@@ -84,7 +87,10 @@ public final class CommandTarget implements TriggerHandler {
       printed.join(OUTPUT_END_MAX);
       errors.join(OUTPUT_END_MAX);
       if (exitCode == 0 && input.isUnread()) {
-        warnOfUnreadInput(batch);
+        return new DeliveryOutcome.Failed(
+            command.getFirst()
+                + " did not read the event on its standard input; for a Lambda handler, use"
+                + " --handler FILE.FUNCTION; to discard the event, use sh -c 'cat >/dev/null; COMMAND'");
       }
       return outcome(exitCode, output);
     } finally {
@@ -120,18 +126,6 @@ public final class CommandTarget implements TriggerHandler {
 
   private static Thread thread(String name, Runnable body) {
     return Thread.ofVirtual().name("command-" + name).start(body);
-  }
-
-  /** Only a warning, because a command may just need to know that something has changed. */
-  private void warnOfUnreadInput(StreamBatch batch) throws IOException {
-    String warning =
-        ("warning: %s did not read its standard input, but %d records count as delivered; for a"
-                + " Lambda handler, use --handler FILE.FUNCTION%n")
-            .formatted(command.getFirst(), batch.records().size());
-    synchronized (err) {
-      err.write(warning.getBytes(StandardCharsets.UTF_8));
-      err.flush();
-    }
   }
 
   private void drain(InputStream stream, Output output, boolean standard) {

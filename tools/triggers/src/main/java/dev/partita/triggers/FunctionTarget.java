@@ -5,6 +5,7 @@ import dev.partita.client.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
   /** The variables of a template's function; null for a handler that inherits its environment. */
   private final @Nullable Map<String, String> ownVariables;
 
+  private final @Nullable URI dynamoDb;
   private final Path directory;
   private final FunctionCode code;
   private final OutputStream out;
@@ -67,10 +69,12 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
   private FunctionTarget(
       Settings settings,
       @Nullable Map<String, String> ownVariables,
+      @Nullable URI dynamoDb,
       OutputStream out,
       OutputStream err)
       throws IOException {
     this.ownVariables = ownVariables;
+    this.dynamoDb = dynamoDb;
     this.settings = settings;
     this.directory = settings.directory().toRealPath();
     this.code = FunctionCode.find(settings.handler(), directory);
@@ -88,7 +92,19 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
    */
   public static FunctionTarget start(Settings settings, OutputStream out, OutputStream err)
       throws IOException, InterruptedException {
-    FunctionTarget target = new FunctionTarget(settings, null, out, err);
+    return start(settings, null, out, err);
+  }
+
+  /**
+   * Like {@link #start(Settings, OutputStream, OutputStream)}, and points the handler's AWS SDK at
+   * a server, unless a variable of this process names one.
+   *
+   * @param dynamoDb null to leave the SDK alone
+   */
+  public static FunctionTarget start(
+      Settings settings, @Nullable URI dynamoDb, OutputStream out, OutputStream err)
+      throws IOException, InterruptedException {
+    FunctionTarget target = new FunctionTarget(settings, null, dynamoDb, out, err);
     target.release(target.startProcess());
     return target;
   }
@@ -96,9 +112,14 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
   static FunctionTarget start(
       ReloadingFunction.Definition function, OutputStream out, OutputStream err)
       throws IOException, InterruptedException {
-    FunctionTarget target = new FunctionTarget(function.settings(), function.variables(), out, err);
+    FunctionTarget target =
+        new FunctionTarget(function.settings(), function.variables(), null, out, err);
     target.release(target.startProcess());
     return target;
+  }
+
+  String handler() {
+    return settings.handler();
   }
 
   private String name() {
@@ -111,6 +132,9 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
     Map<String, String> inherited = builder.environment();
     Map<String, String> variables = lambdaVariables();
     if (ownVariables == null) {
+      if (dynamoDb != null && inherited.getOrDefault("AWS_ENDPOINT_URL", "").isEmpty()) {
+        variables.put("AWS_ENDPOINT_URL_DYNAMODB", dynamoDb.toString());
+      }
       variables.keySet().removeAll(inherited.keySet());
     } else {
       inherited.keySet().removeIf(name -> NOT_INHERITED.matcher(name).matches());

@@ -5,8 +5,11 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Sends each batch in a POST request, as the event that a Lambda function would receive. A status
@@ -42,6 +45,20 @@ public final class HttpTarget implements TriggerHandler, AutoCloseable {
     request(new byte[0]);
   }
 
+  /** The URL without the parts that may be secret. */
+  String origin() {
+    return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+  }
+
+  /** The URL and the headers that may select a receiver. A renewed token selects no other. */
+  List<String> address() {
+    Stream<String> selecting =
+        headers.entrySet().stream()
+            .filter(header -> !header.getKey().equalsIgnoreCase("Authorization"))
+            .map(header -> header.getKey().toLowerCase(Locale.ROOT) + ":" + header.getValue());
+    return Stream.concat(Stream.of(url.toString()), selecting.sorted()).toList();
+  }
+
   private HttpRequest request(byte[] body) {
     HttpRequest.Builder request = HttpRequest.newBuilder(url);
     request.setHeader("Content-Type", "application/json");
@@ -55,7 +72,7 @@ public final class HttpTarget implements TriggerHandler, AutoCloseable {
     try {
       response = http.send(request(batch.eventJson()), timeout, ANSWER_BYTES_MAX);
     } catch (IOException e) {
-      return new DeliveryOutcome.Failed(url + ": " + e.getMessage());
+      return new DeliveryOutcome.Failed(origin() + ": " + e.getMessage());
     }
     Optional<String> functionError = response.headers().firstValue("X-Amz-Function-Error");
     int status = response.statusCode();

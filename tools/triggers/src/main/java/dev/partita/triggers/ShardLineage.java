@@ -42,6 +42,30 @@ record ShardLineage(StreamDescription stream, Checkpoints checkpoints) {
   }
 
   /**
+   * Removes the shards that the stream no longer lists from the checkpoint.
+   *
+   * @param running shards that still have a reader
+   * @throws StreamGapException if one may have had unread records
+   */
+  void forgetExpired(Set<String> running, ShardReader.Parts parts) throws IOException {
+    Set<String> kept = new HashSet<>(listed());
+    kept.addAll(running);
+    boolean hasGap = false;
+    for (String id : checkpoints.visitedShardIds()) {
+      if (!kept.contains(id)
+          && !isFinished(id)
+          && checkpoints.times(id).filter(times -> times.isRecent(parts.serverTime())).isEmpty()) {
+        parts.reportGap("shard " + id + " expired before it was read to its end");
+        hasGap = true;
+      }
+    }
+    checkpoints.retain(kept);
+    if (hasGap) {
+      checkpoints.saveAll(Map.of());
+    }
+  }
+
+  /**
    * Checks that no shard expired unread, and adds the new shards to the checkpoint. The description
    * of a shard may omit an expired parent.
    */

@@ -28,6 +28,8 @@ final class ShardReader {
   /** For a gapless consumer, how far the clocks of the server's hosts may differ. */
   private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
 
+  private static final Duration RETENTION = Duration.ofHours(24);
+
   /** GetRecords returns at most 1 MB, so more records probably follow a page of this size. */
   private static final long LARGE_PAGE_BYTES = 512 << 10;
 
@@ -76,7 +78,7 @@ final class ShardReader {
    * @param watermark of the stream
    * @param drain lets a caller wait for the readers
    * @param filter accepts the records to deliver
-   * @param isGapless whether records that expire unread are an error
+   * @param isGapless whether even the suspicion of a gap is an error, whatever the settings
    */
   record Parts(
       TriggerSettings settings,
@@ -89,7 +91,25 @@ final class ShardReader {
       Watermark watermark,
       Drain drain,
       Predicate<StreamRecord> filter,
-      boolean isGapless) {}
+      boolean isGapless) {
+
+    Instant serverTime() {
+      return client.serverTime().orElse(Instant.ofEpochMilli(clock.wallMillis()));
+    }
+
+    /** Throws, unless the settings give up records that are old enough to expire. */
+    void reportGap(String gap) throws StreamGapException {
+      if (isGapless
+          || settings
+              .failures()
+              .recordAgeMax()
+              .filter(age -> age.compareTo(RETENTION) <= 0)
+              .isEmpty()) {
+        throw new StreamGapException(gap);
+      }
+      LOGGER.warn("{}", gap);
+    }
+  }
 
   /** Creates the delivery of a shard, which must use the given pause. */
   @FunctionalInterface
@@ -256,17 +276,13 @@ final class ShardReader {
       }
       saveUnwanted();
       if ((!atEnd && !isSkipping) || !page.records().isEmpty()) {
-        freshness.read(page, new ShardFreshness.Moment(sentNanos, serverTime()));
+        freshness.read(page, new ShardFreshness.Moment(sentNanos, parts.serverTime()));
         advanceWatermark();
       }
       return page.records();
     } finally {
       parts.memory().pageRead(wanted);
     }
-  }
-
-  private Instant serverTime() {
-    return parts.client().serverTime().orElse(Instant.ofEpochMilli(parts.clock().wallMillis()));
   }
 
   private void advanceWatermark() {
@@ -329,16 +345,21 @@ final class ShardReader {
   }
 
   /** Reports a gap, unless the times of the shard show that only delivered records are gone. */
-  private void checkTrim() throws StreamGapException {
-    Instant now = serverTime();
+  private void checkTrim() throws IOException {
+    Instant now = parts.serverTime();
     if (parts.checkpoints().times(shardId).filter(t -> t.excludeGap(shardId, now)).isPresent()) {
       return;
     }
-    if (parts.isGapless()) {
-      throw new StreamGapException("records expired before they were read");
+    boolean isFirstRead =
+        start instanceof Position.TrimHorizon
+            && readUpTo.isEmpty()
+            && parts.checkpoints().times(shardId).isEmpty();
+    if (isFirstRead && !parts.isGapless()) {
+      return; // The oldest record has expired between two requests.
     }
-    LOGGER.warn("{}: records were trimmed before they were read", shardId);
+    parts.reportGap("records expired before they were read");
     start = new Position.TrimHorizon();
+    parts.checkpoints().save(shardId, start);
   }
 
   private Optional<String> newIterator() throws IOException, InterruptedException {
@@ -353,7 +374,9 @@ final class ShardReader {
       return oldest;
     }
     IteratorStart from = iteratorStart();
-    if (parts.isGapless()
+    boolean isStale =
+        parts.checkpoints().times(shardId).filter(t -> !t.isRecent(parts.serverTime())).isPresent();
+    if ((parts.isGapless() || isStale)
         && from instanceof IteratorStart.TrimHorizon
         && firstSequenceNumber.isPresent()) {
       // TRIM_HORIZON would skip expired records silently.

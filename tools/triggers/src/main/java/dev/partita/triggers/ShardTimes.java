@@ -39,8 +39,13 @@ record ShardTimes(Instant existedAt, Instant currentAt) {
    */
   boolean excludeGap(String shardId, Instant now) {
     Instant horizon = now.minus(RETENTION);
-    return currentAt.isAfter(horizon)
+    return isRecent(now)
         && (existedAt.isBefore(horizon) || openedAt(shardId).filter(horizon::isAfter).isPresent());
+  }
+
+  /** Whether the undelivered records are too young to have expired. */
+  boolean isRecent(Instant now) {
+    return currentAt.isAfter(now.minus(RETENTION));
   }
 
   private static Optional<Instant> openedAt(String shardId) {

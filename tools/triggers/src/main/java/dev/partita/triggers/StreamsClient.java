@@ -100,6 +100,23 @@ final class StreamsClient implements AutoCloseable {
         StreamsAnswers::latestStreamArn);
   }
 
+  /** Throws if the table has a newer stream than this one, which has ended. */
+  void requireNoOtherStream(String table, String endedArn)
+      throws IOException, InterruptedException, TriggerException {
+    try {
+      if (!latestStreamArn(table).orElse(endedArn).equals(endedArn)) {
+        throw new TriggerException(
+            ("the stream was disabled or its table deleted, and %s has a new stream, whose"
+                    + " changes are not delivered; start again, with a new checkpoint if there is one")
+                .formatted(table));
+      }
+    } catch (StreamsException e) {
+      if (e.reaction() != StreamsException.Reaction.NOT_FOUND) {
+        throw e;
+      }
+    }
+  }
+
   /**
    * One page of a stream's shards.
    *

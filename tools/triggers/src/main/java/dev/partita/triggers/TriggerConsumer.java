@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +60,7 @@ public final class TriggerConsumer {
   private boolean stopping;
   private Optional<DeadLetters> deadLetters;
   private RecordMemory memory = new RecordMemory(MEMORY_BYTES);
+  private @Nullable String predecessor;
   private boolean isGapless;
   private boolean isInGroup;
   private boolean isShardGone;
@@ -81,8 +81,9 @@ public final class TriggerConsumer {
   }
 
   /**
-   * Creates a consumer that {@linkplain TriggerException#isGap fails} if records expire unread. A
-   * batch has the records of one page, and all such consumers of a process share one memory limit.
+   * Creates a consumer that {@linkplain TriggerException#isGap fails} if records may have expired
+   * unread, even with a limit on their age. A batch has the records of one page, and all such
+   * consumers of a process share one memory limit.
    */
   public static TriggerConsumer gapless(TriggerSettings settings, TriggerHandler handler) {
     TriggerConsumer consumer = new TriggerConsumer(settings, handler);
@@ -119,6 +120,14 @@ public final class TriggerConsumer {
     this.pause = pause;
   }
 
+  /**
+   * Lets this consumer continue from the checkpoint of one with another target or other filters, as
+   * {@code --take-over} does. Call this before {@link #run}, which names the id if it needs it.
+   */
+  public void takeOver(String consumerId) {
+    predecessor = consumerId;
+  }
+
   /** The work done so far. */
   public Progress progress() {
     return progress;
@@ -152,6 +161,8 @@ public final class TriggerConsumer {
     }
     try (StreamsClient client = new StreamsClient(settings.source(), random, pause, progress)) {
       return consume(client);
+    } catch (StreamGapException e) {
+      throw new TriggerException(e.getMessage() + gapRemedy(), e);
     } catch (StreamsException e) {
       throw new TriggerException("request rejected: " + e.getMessage(), e);
     } catch (IOException e) {
@@ -171,6 +182,12 @@ public final class TriggerConsumer {
     }
   }
 
+  private String gapRemedy() {
+    return isGapless || isInGroup
+        ? ""
+        : "; to accept the loss and continue with the oldest record, give --max-record-age 86400";
+  }
+
   private boolean wasStopped() {
     synchronized (lifecycle) {
       return stopping;
@@ -183,7 +200,11 @@ public final class TriggerConsumer {
     try (Checkpoints checkpoints =
         isInGroup
             ? Checkpoints.inMemory(streamArn)
-            : Checkpoints.open(settings.checkpoint(), streamArn)) {
+            : Checkpoints.open(
+                settings.checkpoint(),
+                streamArn,
+                ConsumerIdentity.of(handler, settings.batching()),
+                predecessor)) {
       ShardReader.Parts parts =
           new ShardReader.Parts(
               settings,
@@ -198,7 +219,12 @@ public final class TriggerConsumer {
               RecordFilter.of(settings.batching().filters()),
               isGapless);
       try {
-        return readShards(streamArn, parts);
+        End end = readShards(streamArn, parts);
+        if (settings.source().stream()
+            instanceof TriggerSettings.StreamName.OfTable(String table)) {
+          client.requireNoOtherStream(table, streamArn);
+        }
+        return end;
       } finally {
         stopReaders();
         saveTimes(checkpoints);
@@ -259,7 +285,7 @@ public final class TriggerConsumer {
       if (isGapless) {
         shards.requireNoGap();
       }
-      forgetTrimmed(shards);
+      shards.forgetExpired(running.keySet(), parts);
       progress.watermark().track(shards.pending());
       progress.drain().track(shards.pending());
       startReaders(streamArn, shards, parts);
@@ -313,8 +339,7 @@ public final class TriggerConsumer {
         if (shard.closed()) {
           positions.put(shard.id(), new Position.Finished());
         } else {
-          Instant since =
-              parts.client().serverTime().orElse(Instant.ofEpochMilli(clock.wallMillis()));
+          Instant since = parts.serverTime();
           parts
               .client()
               .iterator(streamArn, shard.id(), new IteratorStart.Latest())
@@ -393,9 +418,12 @@ public final class TriggerConsumer {
           pause.pause(settings.pace().pollInterval());
         }
         case ShardReader.End.Stopped _ -> throw new InterruptedException("a reader was stopped");
-        case ShardReader.End.Failed(Throwable cause) ->
-            throw new TriggerException(
-                "reading %s failed: %s".formatted(next.shardId(), cause.getMessage()), cause);
+        case ShardReader.End.Failed(Throwable cause) -> {
+          String remedy = cause instanceof StreamGapException ? gapRemedy() : "";
+          throw new TriggerException(
+              "reading %s failed: %s%s".formatted(next.shardId(), cause.getMessage(), remedy),
+              cause);
+        }
       }
       next = ended.poll();
     }
@@ -411,17 +439,6 @@ public final class TriggerConsumer {
     return childMissing && usual.compareTo(CHILD_MISSING_INTERVAL) > 0
         ? CHILD_MISSING_INTERVAL
         : usual;
-  }
-
-  private void forgetTrimmed(ShardLineage shards) {
-    Set<String> known = new HashSet<>(shards.listed());
-    known.addAll(running.keySet());
-    for (String id : shards.checkpoints().shardIds()) {
-      if (!known.contains(id) && !shards.isFinished(id)) {
-        LOGGER.warn("shard {} was trimmed before all of it was delivered", id);
-      }
-    }
-    shards.checkpoints().retain(known);
   }
 
   /** Waits for deliveries in progress, and cancels them after a timeout. */

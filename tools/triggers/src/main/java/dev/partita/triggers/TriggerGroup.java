@@ -135,7 +135,8 @@ public final class TriggerGroup implements AutoCloseable {
     return members.stream().mapToLong(one -> one.consumer.progress().deliveredRecords()).sum();
   }
 
-  private long givenUp() {
+  /** The number of records that were given up. */
+  public long givenUp() {
     return members.stream().mapToLong(one -> one.consumer.progress().givenUpRecords()).sum();
   }
 

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckpointsTest {
+  private static final ConsumerIdentity CONSUMER = new ConsumerIdentity("1", "first");
+
   @TempDir private Path directory;
 
   private Path file() {
@@ -31,7 +33,7 @@ class CheckpointsTest {
   }
 
   private Checkpoints open() throws Exception {
-    return Checkpoints.open(file(), FakeStreams.ARN);
+    return Checkpoints.open(file(), FakeStreams.ARN, CONSUMER, null);
   }
 
   @Test
@@ -99,10 +101,25 @@ class CheckpointsTest {
   }
 
   @Test
+  void anotherConsumerStartsAfreshOnlyIfTheOwnerHasSkippedNothing() throws Exception {
+    try (Checkpoints first = open()) {
+      first.save("a", new Position.TrimHorizon());
+    }
+    ConsumerIdentity other = new ConsumerIdentity("2", "second");
+    try (Checkpoints second = Checkpoints.open(file(), FakeStreams.ARN, other, null)) {
+      assertTrue(second.isNew());
+      second.save("a", new Position.Latest(Instant.EPOCH));
+    }
+    TriggerException refused = assertThrows(TriggerException.class, this::open);
+    assertTrue(refused.toString().contains("--take-over 2 "), refused::toString);
+  }
+
+  @Test
   void aMissingDirectoryIsNamed() {
     Path file = directory.resolve("none/orders.checkpoint");
     TriggerException refused =
-        assertThrows(TriggerException.class, () -> Checkpoints.open(file, FakeStreams.ARN));
+        assertThrows(
+            TriggerException.class, () -> Checkpoints.open(file, FakeStreams.ARN, CONSUMER, null));
     assertEquals("there is no directory for the checkpoint " + file, refused.getMessage());
   }
 
@@ -112,7 +129,9 @@ class CheckpointsTest {
       checkpoints.save("a", new Position.Finished());
     }
     TriggerException refused =
-        assertThrows(TriggerException.class, () -> Checkpoints.open(file(), FakeStreams.ARN + "1"));
+        assertThrows(
+            TriggerException.class,
+            () -> Checkpoints.open(file(), FakeStreams.ARN + "1", CONSUMER, null));
     assertTrue(refused.toString().contains(FakeStreams.ARN + "1"), refused::toString);
     open().close();
   }

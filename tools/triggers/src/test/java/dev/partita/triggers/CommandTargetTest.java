@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real commands. */
 class CommandTargetTest {
+  private static final String READ = "cat >/dev/null; ";
+
   @TempDir private Path directory;
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -70,13 +72,13 @@ class CommandTargetTest {
   }
 
   @Test
-  void aCommandNeedNotReadItsInput() throws Exception {
+  void aLargeEventMustBeRead() throws Exception {
     StreamBatch large =
         new StreamBatch(
             "arn",
             "shard",
             List.of(Records.record(1, Instant.EPOCH, "{\"x\":\"" + "x".repeat(3_000_000) + "\"}")));
-    assertEquals(new DeliveryOutcome.Delivered(), shell(false, "exit 0").handle(large));
+    assertInstanceOf(DeliveryOutcome.Failed.class, shell(false, "exit 0").handle(large));
     assertInstanceOf(DeliveryOutcome.Failed.class, shell(false, "exit 1").handle(large));
     assertEquals(
         new DeliveryOutcome.Delivered(), shell(false, "test $(wc -c) = 3000022").handle(large));
@@ -84,14 +86,13 @@ class CommandTargetTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void unreadInputGetsAWarning() throws Exception {
+  void unreadInputFailsTheBatch() throws Exception {
     for (String script : List.of("true", "sleep 0.1")) {
-      shell(false, "cat >/dev/null; " + script).handle(Records.batch(1, 2));
-      assertEquals("", text(err));
       assertEquals(
-          new DeliveryOutcome.Delivered(), shell(false, script).handle(Records.batch(1, 2)));
-      assertTrue(text(err).contains("sh did not read its standard input, but 2 records"), script);
-      err.reset();
+          new DeliveryOutcome.Delivered(), shell(false, READ + script).handle(Records.batch(1, 2)));
+      DeliveryOutcome unread = shell(false, script).handle(Records.batch(1, 2));
+      String cause = assertInstanceOf(DeliveryOutcome.Failed.class, unread).cause();
+      assertTrue(cause.startsWith("sh did not read") && cause.contains("--handler"), cause);
     }
   }
 
@@ -100,13 +101,14 @@ class CommandTargetTest {
     String answer = "{\"batchItemFailures\":[{\"itemIdentifier\":\"2\"}]}";
     assertEquals(
         new DeliveryOutcome.PartlyFailed(Set.of("2")),
-        shell(true, "echo '" + answer + "'").handle(Records.batch(1, 3)));
-    assertEquals(new DeliveryOutcome.Delivered(), shell(true, "true").handle(Records.batch(1, 3)));
+        shell(true, READ + "echo '" + answer + "'").handle(Records.batch(1, 3)));
+    assertEquals(
+        new DeliveryOutcome.Delivered(), shell(true, READ + "true").handle(Records.batch(1, 3)));
     assertInstanceOf(
-        DeliveryOutcome.Failed.class, shell(true, "echo done").handle(Records.batch(1, 3)));
+        DeliveryOutcome.Failed.class, shell(true, READ + "echo done").handle(Records.batch(1, 3)));
     assertInstanceOf(
         DeliveryOutcome.Failed.class,
-        shell(true, "head -c 3000000 /dev/zero | tr '\\0' ' '").handle(Records.batch(1, 3)));
+        shell(true, READ + "head -c 3000000 /dev/zero | tr '\\0' ' '").handle(Records.batch(1, 3)));
     assertEquals("", text(out));
   }
 
@@ -132,7 +134,7 @@ class CommandTargetTest {
     Path pid = directory.resolve("pid");
     assertEquals(
         new DeliveryOutcome.Delivered(),
-        shell(false, "sleep 999 & echo $! > " + pid + "; echo started")
+        shell(false, READ + "sleep 999 & echo $! > " + pid + "; echo started")
             .handle(Records.batch(1, 1)));
     ProcessHandle child =
         ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow();

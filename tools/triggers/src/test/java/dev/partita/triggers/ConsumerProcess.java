@@ -28,7 +28,7 @@ final class ConsumerProcess {
             new TriggerSettings.Pace(
                 Duration.ofMillis(20), Duration.ofMillis(50), TriggerConsumerFixture.PATIENCE));
     CommandTarget target =
-        new CommandTarget(List.of("sh", "-c", arguments[2]), false, System.out, System.err);
+        new CommandTarget(List.of("sh", arguments[2]), false, System.out, System.err);
     new TriggerConsumer(settings, target).run();
   }
 }

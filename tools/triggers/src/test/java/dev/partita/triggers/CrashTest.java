@@ -28,7 +28,7 @@ class CrashTest {
                 ConsumerProcess.class.getName(),
                 streams.endpoint().toString(),
                 directory.resolve("checkpoint").toString(),
-                script)
+                Files.writeString(directory.resolve("script"), script).toString())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("log").toFile())
             .start();

@@ -43,6 +43,7 @@ final class FakeStreams implements AutoCloseable {
   private final Map<String, Deque<Failure>> failures = new HashMap<>();
   private final List<String> requests = new ArrayList<>();
   private String status = "ENABLED";
+  private String latestArn = ARN;
   private boolean tableHasStream = true;
   private long lastSequenceNumber = 0;
   private int iteratorGeneration = 0;
@@ -161,6 +162,12 @@ final class FakeStreams implements AutoCloseable {
     garbage.addAll(List.of(bodies));
   }
 
+  /** Disables the stream, and gives its table another. */
+  synchronized void replace() {
+    disable();
+    latestArn = ARN.replace("2026", "2027");
+  }
+
   synchronized void removeShard(String id) {
     shards.remove(id);
   }
@@ -265,7 +272,7 @@ final class FakeStreams implements AutoCloseable {
     json.writeObjectFieldStart("Table");
     json.writeStringField("TableName", TABLE);
     if (tableHasStream) {
-      json.writeStringField("LatestStreamArn", ARN);
+      json.writeStringField("LatestStreamArn", latestArn);
     }
     json.writeEndObject();
     return "";

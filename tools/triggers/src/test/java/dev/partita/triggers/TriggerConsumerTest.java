@@ -2,18 +2,25 @@ package dev.partita.triggers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.triggers.TriggerSettings.Start;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests complete consumers with a stream behind HTTP. */
 class TriggerConsumerTest extends TriggerConsumerFixture {
@@ -230,7 +237,7 @@ class TriggerConsumerTest extends TriggerConsumerFixture {
   }
 
   @Test
-  void aTrimmedPositionGoesOnWithTheOldestRecord() throws Exception {
+  void expiredRecordsAreAFailureUnlessTheirAgeIsLimited() throws Exception {
     streams.shard("a", null);
     List<String> expected = new ArrayList<>(fill("a", 2));
     try (RunningConsumer consumer = RunningConsumer.start(settings(), handler)) {
@@ -241,7 +248,8 @@ class TriggerConsumerTest extends TriggerConsumerFixture {
     fill("a", 5);
     streams.trim("a");
     expected.addAll(fill("a", 2));
-    try (RunningConsumer consumer = RunningConsumer.start(settings(), handler)) {
+    assertGap();
+    try (RunningConsumer consumer = RunningConsumer.start(acceptingGaps(), handler)) {
       handler.awaitRecords(4);
       streams.trim("a");
       expected.addAll(fill("a", 1));
@@ -250,6 +258,68 @@ class TriggerConsumerTest extends TriggerConsumerFixture {
       consumer.end();
     }
     assertEquals(expected, handler.sequenceNumbers());
+  }
+
+  private TriggerSettings acceptingGaps() {
+    return with(
+        new TriggerSettings.Failures(
+            OptionalInt.empty(),
+            Optional.of(Duration.ofDays(1)),
+            false,
+            PATIENCE,
+            Optional.empty()));
+  }
+
+  private void assertGap() throws InterruptedException {
+    String refusal = refusal(settings());
+    assertTrue(refusal.contains("expired") && refusal.contains("--max-record-age"), refusal);
+  }
+
+  private void writeCheckpointOfTwoDaysAgo(String shards) throws IOException {
+    Files.writeString(
+        checkpoint(),
+        """
+        {"version":1,"streamArn":"%1$s","shards":{%2$s},
+         "times":{"a":{"existedAt":"%3$s","currentAt":"%3$s"}}}
+        """
+            .formatted(FakeStreams.ARN, shards, Instant.now().minus(Duration.ofDays(2))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\"a\":{\"trimHorizon\":true}"})
+  void recordsThatExpiredBeforeTheFirstDeliveryAreAFailure(String shards) throws Exception {
+    streams.shard("a", null);
+    writeCheckpointOfTwoDaysAgo(shards);
+    fill("a", 1);
+    streams.trim("a");
+    streams.disable();
+    assertGap();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\"a\":{\"trimHorizon\":true}"})
+  void aShardThatExpiredUnreadIsAFailure(String shards) throws Exception {
+    streams.shard("b", null);
+    writeCheckpointOfTwoDaysAgo(shards);
+    streams.disable();
+    assertGap();
+    for (TriggerSettings settings : List.of(acceptingGaps(), settings())) {
+      try (RunningConsumer consumer = RunningConsumer.start(settings, handler)) {
+        assertEquals(TriggerConsumer.End.STREAM_ENDED, consumer.end());
+      }
+    }
+  }
+
+  @Test
+  void aNewStreamOfTheTableIsAFailure() throws Exception {
+    streams.shard("a", null);
+    fill("a", 1);
+    try (RunningConsumer consumer = RunningConsumer.start(settings(), handler)) {
+      handler.awaitRecords(1);
+      streams.replace();
+      String failure = assertThrows(TriggerException.class, consumer::end).toString();
+      assertTrue(failure.contains("has a new stream"), failure);
+    }
   }
 
   @Test
