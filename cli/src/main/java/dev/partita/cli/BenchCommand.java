@@ -1,10 +1,13 @@
 package dev.partita.cli;
 
+import static dev.partita.cli.options.OptionRules.refuse;
+
 import dev.partita.base.Clock;
 import dev.partita.bench.Benchmark;
 import dev.partita.bench.BenchmarkReport;
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.JsonReport;
+import dev.partita.bench.Operation;
 import dev.partita.bench.StreamBenchmark;
 import dev.partita.bench.StreamReport;
 import dev.partita.bench.TextReport;
@@ -42,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -221,6 +225,7 @@ final class BenchCommand implements Callable<Integer> {
     Measurement measurement;
     try {
       settings = read(command);
+      refuseUnused(command.commandLine(), settings.workload().mix().weights().keySet());
       measurement = measurement(settings);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
@@ -238,14 +243,46 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
+  private void refuseUnused(CommandLine command, Set<Operation> operations) {
+    if (!ceiling) {
+      refuse(command, "needs --ceiling", "--ceiling-rounds", "--ceiling-data");
+    }
+    if (backupBucket == null) {
+      refuse(command, "needs --backups", "--data-size", "--backup-rounds");
+    }
+    if (replicaRegion == null) {
+      refuse(command, "needs --replica", "--replica-endpoint");
+    }
+    if (backupBucket != null || replicaRegion != null) {
+      refuse(command, "does not apply to the temporary tables of this measurement", "--table");
+    }
+    if (access) {
+      refuse(
+          command,
+          "does not apply to the servers that --access starts",
+          "--endpoint",
+          "--region",
+          "--profile",
+          "--credentials",
+          "--ca-cert",
+          "--unsigned");
+    } else {
+      refuse(command, "needs --access", "--access-rounds");
+    }
+    if (readStream) {
+      refuse(command, "does not apply to --read-stream", LoadOptions.generatorOptions());
+    }
+    workload.refuseUnused(
+        command,
+        operations,
+        /* addsGets= */ access && !command.getParseResult().hasMatchedOption("--operation"));
+  }
+
   private boolean measuresMore() {
     return ceiling || indexLag || readStream || backupBucket != null;
   }
 
   private Measurement measurement(BenchmarkSettings settings) {
-    if (replicaEndpoint != null && replicaRegion == null) {
-      throw new IllegalArgumentException("--replica-endpoint needs --replica");
-    }
     if (access) {
       return new Laboratory(settings).access();
     }
@@ -288,7 +325,7 @@ final class BenchCommand implements Callable<Integer> {
 
     Measurement access() {
       ParseResult given = Objects.requireNonNull(spec).commandLine().getParseResult();
-      if (given.hasMatchedOption("--endpoint") || replicaRegion != null || measuresMore()) {
+      if (replicaRegion != null || measuresMore()) {
         throw new IllegalArgumentException("--access measures its own servers, and nothing else");
       }
       Map<String, BenchmarkSettings.Workload> workloads = new LinkedHashMap<>();

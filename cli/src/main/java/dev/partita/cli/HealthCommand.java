@@ -1,5 +1,6 @@
 package dev.partita.cli;
 
+import dev.partita.cli.options.ProfileChoice;
 import dev.partita.cli.options.ServerAddress;
 import dev.partita.client.Unreachable;
 import java.io.BufferedReader;
@@ -60,8 +61,8 @@ public final class HealthCommand {
                 .type(String.class)
                 .paramLabel("URL")
                 .description(
-                    "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, or"
-                        + " 127.0.0.1:8000 with or without TLS.")
+                    "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, that of the"
+                        + " AWS profile, or 127.0.0.1:8000 with or without TLS.")
                 .build())
         .addOption(
             OptionSpec.builder("--ca-cert")
@@ -93,9 +94,22 @@ public final class HealthCommand {
       usage.usage(wantsHelp ? out : err);
       return wantsHelp ? 0 : 2;
     }
-    boolean isDefault = options.isEmpty() && !ServerAddress.isSet(environment);
-    String endpoint = options.getOrDefault("--endpoint", ServerAddress.of(environment));
-    return check(endpoint, options.get("--ca-cert"), isDefault);
+    String endpoint = options.get("--endpoint");
+    try {
+      if (endpoint == null) {
+        endpoint = ServerAddress.configured(profile()).orElse(null);
+      }
+    } catch (IOException unusable) {
+      err.println("partita health: " + unusable.getMessage());
+      return 1;
+    }
+    boolean isDefault = options.isEmpty() && endpoint == null;
+    return check(
+        endpoint == null ? ServerAddress.DEFAULT : endpoint, options.get("--ca-cert"), isDefault);
+  }
+
+  private ProfileChoice profile() throws IOException {
+    return ProfileChoice.find(environment, null, null);
   }
 
   /** The values of the options; null if the words are not valid options. */
@@ -175,7 +189,7 @@ public final class HealthCommand {
       socket.connect(server, TIMEOUT_MILLIS);
       Socket connection = socket;
       if (address.getProtocol().equals("https")) {
-        String bundle = environment.getOrDefault("AWS_CA_BUNDLE", "");
+        String bundle = profile().caBundle().orElse("");
         connection =
             isDefault
                 ? HealthSockets.unverified(socket, host)

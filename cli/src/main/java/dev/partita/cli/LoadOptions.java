@@ -1,17 +1,46 @@
 package dev.partita.cli;
 
+import static dev.partita.cli.options.OptionRules.refuse;
+
 import dev.partita.bench.BenchmarkSettings;
 import dev.partita.bench.KeyDistribution;
+import dev.partita.bench.Operation;
 import dev.partita.bench.OperationMix;
 import dev.partita.bench.StreamView;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options of {@code partita bench} that describe the load. */
 final class LoadOptions {
   private LoadOptions() {}
+
+  /** The options that only a run with generated requests uses. */
+  static String[] generatorOptions() {
+    return new String[] {
+      "--global-indexes",
+      "--stream",
+      "--operation",
+      "--mix",
+      "--item-size",
+      "--incompressible",
+      "--keys",
+      "--distribution",
+      "--query-items",
+      "--transaction-items",
+      "--consistent-read",
+      "--seed",
+      "--rate",
+      "--connections",
+      "--threads",
+      "--timeout",
+      "--fill",
+      "--max-error-ratio"
+    };
+  }
 
   /** Options about the table. */
   static final class Table {
@@ -73,6 +102,22 @@ final class LoadOptions {
 
     @Option(names = "--seed", paramLabel = "N", description = "Same seed, same requests.")
     long seed = 1;
+
+    /** Refuses the options of operations that the run does not send. */
+    void refuseUnused(CommandLine command, Set<Operation> sent, boolean addsGets) {
+      if (!operation.equalsIgnoreCase("mixed")) {
+        refuse(command, "needs --operation mixed", "--mix");
+      }
+      if (!sent.contains(Operation.TRANSACT)) {
+        refuse(command, "needs the operation transact", "--transaction-items");
+      }
+      if (!sent.contains(Operation.QUERY)) {
+        refuse(command, "needs the operation query", "--query-items");
+        if (!sent.contains(Operation.GET) && !addsGets) {
+          refuse(command, "needs the operation get or query", "--consistent-read");
+        }
+      }
+    }
 
     BenchmarkSettings.Workload read() {
       return read(operation);

@@ -16,6 +16,7 @@ import dev.partita.cli.inspect.AdviseCommand;
 import dev.partita.cli.inspect.RequestsCommand;
 import dev.partita.cli.logging.LogProvider;
 import dev.partita.cli.migrate.MigrateCommand;
+import dev.partita.cli.options.OptionRules;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.regions.RegionsCommand;
 import dev.partita.cli.sql.SqlCommand;
@@ -121,6 +122,10 @@ public final class PartitaCommand {
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setColorScheme(Help.defaultColorScheme(surroundings.hasColours() ? Ansi.ON : Ansi.OFF))
         .setParameterExceptionHandler(WrongOptions.handler())
+        .setExecutionStrategy(parsed -> {
+          OptionRules.checkInherited(parsed);
+          return new CommandLine.RunLast().execute(parsed);
+        })
         .setOut(out)
         .setErr(err)
         .execute(words.toArray(String[]::new));

@@ -1,9 +1,11 @@
 package dev.partita.cli.account;
 
+import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.AdminOptions;
 import dev.partita.cli.text.Printable;
 import dev.partita.server.admin.response.AccountList;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +68,7 @@ public final class AccountsCommand {
     }
     return run(() ->
         List.of(
-            server
-                .client()
+            changedServer()
                 .post("accounts/fork", parameters, AccountList.Changed.class)
                 .account()));
   }
@@ -92,9 +93,16 @@ public final class AccountsCommand {
 
   private int change(String path, Map<String, String> parameters) {
     return run(() -> {
-      server.client().post(path, parameters);
+      changedServer().post(path, parameters);
       return List.of();
     });
+  }
+
+  private AdminClient changedServer() throws IOException {
+    AdminClient client = server.client();
+    PrintWriter err = Objects.requireNonNull(spec, "not parsed").commandLine().getErr();
+    err.println("partita accounts: changes " + client.endpoint());
+    return client;
   }
 
   private int run(Request request) {

@@ -2,7 +2,7 @@ package dev.partita.cli.cluster;
 
 import dev.partita.cli.options.AccessOptions;
 import dev.partita.cli.options.AdminClient;
-import dev.partita.cli.options.ServerAddress;
+import dev.partita.cli.options.OptionRules;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.dax.DaxConfiguration;
@@ -58,7 +58,6 @@ public final class ClusterCommand {
   private static final int WATCH_MILLIS = 1_000;
   private static final int PORT_MAX = 65_535;
 
-  private final Map<String, String> environment;
   private final Surroundings surroundings;
   private final Consumer<Runnable> onStop;
 
@@ -78,7 +77,7 @@ public final class ClusterCommand {
       description =
           "A node of a cluster that runs elsewhere, for commands that ask a node."
               + " Default: one of the cluster in --data; without that option and that cluster,"
-              + " AWS_ENDPOINT_URL_DYNAMODB or AWS_ENDPOINT_URL.")
+              + " AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or that of the AWS profile.")
   private @Nullable URI endpoint;
 
   @Mixin private final AccessOptions access;
@@ -92,18 +91,12 @@ public final class ClusterCommand {
   private boolean help;
 
   /**
-   * Creates the command.
+   * Creates the command, with the variables that may hold keys and an endpoint.
    *
    * @param onStop takes what is to be done when this process should end
    */
-  public ClusterCommand(Surroundings surroundings, Consumer<Runnable> onStop) {
-    this(Map.of(), surroundings, onStop);
-  }
-
-  /** Creates the command, with the variables that may hold keys and an endpoint. */
   public ClusterCommand(
       Map<String, String> environment, Surroundings surroundings, Consumer<Runnable> onStop) {
-    this.environment = environment;
     this.access = new AccessOptions(environment);
     this.surroundings = surroundings;
     this.onStop = onStop;
@@ -336,13 +329,14 @@ public final class ClusterCommand {
 
   private AdminClient client() throws IOException {
     if (endpoint != null) {
+      OptionRules.refuse(spec().commandLine(), "and --endpoint exclude each other", "--data");
       return access.client(endpoint);
     }
-    if (data != null || !ServerAddress.isSet(environment)) {
+    if (data != null || !access.namesServer()) {
       return NodeClients.ofAnyNode(LocalCluster.open(directory()), access);
     }
     PrintWriter errors = spec().commandLine().getErr();
-    return NodeClients.ofDirectoryOrVariable(directory(), environment, access, errors);
+    return NodeClients.ofDirectoryOrConfiguration(directory(), access, errors);
   }
 
   @Command(
@@ -474,9 +468,6 @@ public final class ClusterCommand {
 
   @Command(name = "add-node", description = "Starts one more node for the cluster in --data.")
   int addNode() throws InterruptedException {
-    if (endpoint != null) {
-      return fail("add-node is for a cluster on this machine; elsewhere, start a node that joins");
-    }
     return run(cluster -> {
       if (cluster.starter().find().isEmpty()) {
         return fail("the cluster in " + cluster.directory() + " does not run");

@@ -3,12 +3,10 @@ package dev.partita.cli.cluster;
 import dev.partita.cli.cert.LocalCertificates;
 import dev.partita.cli.options.AccessOptions;
 import dev.partita.cli.options.AdminClient;
-import dev.partita.cli.options.ServerAddress;
 import dev.partita.cli.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Map;
 
 /** Finds the node that a command calls if {@code --endpoint} names none. */
 final class NodeClients {
@@ -32,13 +30,12 @@ final class NodeClients {
   }
 
   /** Prefers a local cluster, and prints the address, because the user may have meant the other. */
-  static AdminClient ofDirectoryOrVariable(
-      Path directory, Map<String, String> environment, AccessOptions access, PrintWriter errors)
-      throws IOException {
+  static AdminClient ofDirectoryOrConfiguration(
+      Path directory, AccessOptions access, PrintWriter errors) throws IOException {
     AdminClient client =
         LocalCluster.isIn(directory)
             ? ofAnyNode(LocalCluster.open(directory), access)
-            : access.client(ServerAddress.uri(environment));
+            : access.client(null);
     errors.println("partita cluster: using " + Printable.line(client.endpoint().toString()));
     errors.flush();
     return client;

@@ -1,5 +1,6 @@
 package dev.partita.cli.functions;
 
+import dev.partita.cli.options.ProfileChoice;
 import dev.partita.cli.text.Printable;
 import dev.partita.cli.transfer.CallerAccount;
 import dev.partita.cli.transfer.FileErrors;
@@ -83,7 +84,7 @@ public final class VariablesCommand implements Callable<Integer> {
   @Option(
       names = "--region",
       paramLabel = "NAME",
-      description = "Default: AWS_REGION, AWS_DEFAULT_REGION or us-east-1.")
+      description = "Default: AWS_REGION, AWS_DEFAULT_REGION, the profile's or us-east-1.")
   private @Nullable String region;
 
   @Option(
@@ -177,7 +178,7 @@ public final class VariablesCommand implements Callable<Integer> {
         Stream.of(region, environment.get("AWS_REGION"), environment.get("AWS_DEFAULT_REGION"))
             .filter(given -> given != null && !given.isEmpty())
             .findFirst()
-            .orElse("us-east-1");
+            .orElseGet(() -> profileRegion(command));
     if (endpoint == null || !mayBeFork()) {
       return new Deployment(name, () -> Optional.of(id));
     }
@@ -189,6 +190,14 @@ public final class VariablesCommand implements Callable<Integer> {
       return new Deployment(name, () -> asked.get().or(() -> Optional.of(id)));
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command, wrong.getMessage(), wrong);
+    }
+  }
+
+  private String profileRegion(CommandLine command) {
+    try {
+      return ProfileChoice.find(environment, null, null).setting("region").orElse("us-east-1");
+    } catch (IOException unusable) {
+      throw new ParameterException(command, unusable.getMessage(), unusable);
     }
   }
 

@@ -39,7 +39,6 @@ public final class HeatCommand implements Callable<Integer> {
   private static final String CLEAR_BELOW = "\u001b[J";
   private static final String CLEAR = "\u001b[2J";
 
-  private final Map<String, String> environment;
   private final Surroundings surroundings;
 
   @Spec private @Nullable CommandSpec spec;
@@ -53,12 +52,7 @@ public final class HeatCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Prints one measurement and the last 15 minutes as JSON.")
   private boolean isJson;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      description =
-          "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or"
-              + " http://127.0.0.1:8000.")
+  @Option(names = "--endpoint", paramLabel = "URL", description = ServerAddress.HELP)
   private @Nullable String endpoint;
 
   @Mixin private final AccessOptions access;
@@ -72,7 +66,6 @@ public final class HeatCommand implements Callable<Integer> {
 
   /** The command of a process with this environment. */
   public HeatCommand(Map<String, String> environment, Surroundings surroundings) {
-    this.environment = environment;
     this.access = new AccessOptions(environment);
     this.surroundings = surroundings;
   }
@@ -83,8 +76,7 @@ public final class HeatCommand implements Callable<Integer> {
     PrintWriter out = command.getOut();
     boolean isLive = surroundings.terminalOut() && surroundings.colours() && !isOnce && !isJson;
     try {
-      URI server = URI.create(endpoint == null ? ServerAddress.of(environment) : endpoint);
-      AdminClient client = access.client(server);
+      AdminClient client = access.client(endpoint == null ? null : URI.create(endpoint));
       String question = "heat?table=" + URLEncoder.encode(table, StandardCharsets.UTF_8);
       out.print(isLive ? CLEAR : "");
       do {

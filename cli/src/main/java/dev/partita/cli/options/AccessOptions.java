@@ -45,17 +45,25 @@ public final class AccessOptions {
     this.environment = environment;
   }
 
+  /** Whether the variables or the profile name a server. */
+  public boolean namesServer() throws IOException {
+    return ServerAddress.configured(ProfileChoice.find(environment, profile, credentials))
+        .isPresent();
+  }
+
   /**
    * A client that signs its requests if there are keys.
    *
+   * @param server null for that of the variables or the profile
    * @throws IOException if a file or profile is unusable; the message is for the user
    */
-  public AdminClient client(URI server) throws IOException {
+  public AdminClient client(@Nullable URI server) throws IOException {
     return client(server, null, null);
   }
 
   /** Like {@link #client(URI)}, with files to use if no option names others. */
-  public AdminClient client(URI server, @Nullable Path usualKeys, @Nullable Path usualAuthority)
+  public AdminClient client(
+      @Nullable URI server, @Nullable Path usualKeys, @Nullable Path usualAuthority)
       throws IOException {
     ServerChoice choice =
         new ServerChoice(
@@ -65,12 +73,12 @@ public final class AccessOptions {
             credentials == null && profile == null ? usualKeys : credentials,
             caCertificate == null ? usualAuthority : caCertificate,
             /* unsigned= */ false);
-    ServerChoice.Signing signing = choice.signing(server);
+    ServerChoice.Server found = choice.resolve(server, /* alsoUsesTls= */ false);
     return new AdminClient(
-        server,
-        signing.region(),
+        found.address(),
+        found.region(),
         region == null ? AdminClient.RegionUse.SIGNATURE : AdminClient.RegionUse.PARAMETER,
-        signing.keys(),
-        choice.trust("https".equals(server.getScheme())));
+        found.keys(),
+        found.trust());
   }
 }

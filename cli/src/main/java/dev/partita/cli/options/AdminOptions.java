@@ -10,22 +10,17 @@ import picocli.CommandLine.ScopeType;
 
 /** {@code --endpoint} and the {@link AccessOptions}. Subcommands inherit the options. */
 public final class AdminOptions {
-  private final Map<String, String> environment;
-
   @Option(
       names = "--endpoint",
       paramLabel = "URL",
       scope = ScopeType.INHERIT,
-      description =
-          "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or"
-              + " http://127.0.0.1:8000.")
+      description = ServerAddress.HELP)
   private @Nullable URI endpoint;
 
   @Mixin private final AccessOptions access;
 
   /** Creates options whose defaults come from these variables. */
   public AdminOptions(Map<String, String> environment) {
-    this.environment = environment;
     this.access = new AccessOptions(environment);
   }
 
@@ -36,6 +31,6 @@ public final class AdminOptions {
    *     user
    */
   public AdminClient client() throws IOException {
-    return access.client(endpoint == null ? ServerAddress.uri(environment) : endpoint);
+    return access.client(endpoint);
   }
 }

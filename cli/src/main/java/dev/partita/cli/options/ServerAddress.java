@@ -1,44 +1,58 @@
 package dev.partita.cli.options;
 
+import dev.partita.client.AwsProfile;
 import java.io.IOException;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Finds the server if no option gives its address: from the variables of AWS's own tools, or else
- * on this machine.
+ * Finds the server if no option gives its address: as the AWS CLI does, but the last resort is this
+ * machine.
+ *
+ * <p>Source: {@code ConfiguredEndpointProvider} in botocore.
  */
 public final class ServerAddress {
-  private static final List<String> VARIABLES =
-      List.of("AWS_ENDPOINT_URL_DYNAMODB", "AWS_ENDPOINT_URL");
-  private static final String DEFAULT = "http://127.0.0.1:8000";
+  /** The server if nothing names one. */
+  public static final String DEFAULT = "http://127.0.0.1:8000";
+
+  /** The help for {@code --endpoint}. */
+  public static final String HELP =
+      "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, that of the AWS profile,"
+          + " or "
+          + DEFAULT
+          + ".";
 
   private ServerAddress() {}
 
-  /** Whether a variable names the server. */
-  public static boolean isSet(Map<String, String> environment) {
-    return VARIABLES.stream().anyMatch(name -> !environment.getOrDefault(name, "").isBlank());
-  }
-
-  /** The address in the first variable that is set, or the default. */
-  public static String of(Map<String, String> environment) {
-    for (String variable : VARIABLES) {
-      String address = environment.getOrDefault(variable, "").strip();
-      if (!address.isEmpty()) {
-        return withoutOwnAccount(address, environment);
-      }
-    }
-    return DEFAULT;
-  }
-
   /**
-   * The same address, parsed.
+   * The address in the variables, or else in the profile.
    *
-   * @throws IOException if it is malformed; the message is for the user
+   * @throws IOException if the profile is unusable; the message is for the user
    */
-  public static URI uri(Map<String, String> environment) throws IOException {
-    String address = of(environment);
+  public static Optional<String> configured(ProfileChoice chosen) throws IOException {
+    Map<String, String> environment = chosen.environment();
+    Optional<AwsProfile> profile = chosen.profile();
+    if (variable(environment, "AWS_IGNORE_CONFIGURED_ENDPOINT_URLS")
+        .or(() -> chosen.setting("ignore_configured_endpoint_urls"))
+        .filter("true"::equalsIgnoreCase)
+        .isPresent()) {
+      return Optional.empty();
+    }
+    Optional<String> address =
+        variable(environment, "AWS_ENDPOINT_URL_DYNAMODB")
+            .or(() -> variable(environment, "AWS_ENDPOINT_URL"))
+            .map(given -> withoutOwnAccount(given, environment));
+    return address.isPresent() || profile.isEmpty() ? address : profile.get().dynamoDbEndpoint();
+  }
+
+  static Optional<String> variable(Map<String, String> environment, String name) {
+    return Optional.ofNullable(environment.get(name))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty());
+  }
+
+  static URI parse(String address) throws IOException {
     try {
       return URI.create(address);
     } catch (IllegalArgumentException malformed) {

@@ -24,66 +24,77 @@ record ServerChoice(
     @Nullable Path caCertificate,
     boolean unsigned) {
   static final String PROFILE_HELP =
-      "The AWS profile with the keys. Default: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
-          + " else AWS_PROFILE.";
+      "The AWS profile with the keys, endpoint and region. Default: AWS_PROFILE, whose keys yield"
+          + " to AWS_ACCESS_KEY_ID.";
   static final String CREDENTIALS_HELP =
       "An AWS credentials file with the keys, such as administrator.credentials.";
   static final String CA_HELP =
       "The PEM certificates to trust for https://. Default: the system's and AWS_CA_BUNDLE.";
 
-  /**
-   * How to sign.
-   *
-   * @param profileAddress the endpoint in the profile that {@code --profile} names
-   */
-  record Signing(String region, Optional<Credentials> keys, Optional<String> profileAddress) {}
+  /** A server, and how to reach it. Without a trust, the platform's authorities apply. */
+  record Server(
+      URI address, String region, Optional<Credentials> keys, Optional<ServerTrust> trust) {}
 
   /**
-   * Finds the region and the keys for a server.
+   * Finds everything that the options leave open.
    *
+   * @param given the address of the option
+   * @param alsoUsesTls whether the command uses TLS for another connection
    * @throws IOException with a message for the user
    */
-  Signing signing(URI server) throws IOException {
-    if (credentialsFile != null) {
-      return fromFile(credentialsFile);
-    }
-    boolean isTls = "https".equals(server.getScheme());
+  Server resolve(@Nullable URI given, boolean alsoUsesTls) throws IOException {
+    Optional<AwsProfile> inFile =
+        credentialsFile == null ? Optional.empty() : Optional.of(fromFile(credentialsFile));
+    ProfileChoice chosen = ProfileChoice.find(environment, profile, credentialsFile);
+    URI address =
+        given != null
+            ? given
+            : ServerAddress.parse(ServerAddress.configured(chosen).orElse(ServerAddress.DEFAULT));
+    boolean isTls = "https".equals(address.getScheme());
+    String signed =
+        region(inFile.flatMap(file -> file.setting("region")).or(() -> chosen.setting("region")));
+    Optional<Credentials> keys =
+        inFile.isPresent()
+            ? Optional.of(
+                inFile
+                    .get()
+                    .credentials(signed)
+                    .withSource("[" + sectionName() + "] in " + credentialsFile))
+            : keys(chosen, address, signed);
+    return new Server(address, signed, keys, trust(chosen, isTls || alsoUsesTls));
+  }
+
+  private Optional<Credentials> keys(ProfileChoice chosen, URI address, String signed)
+      throws IOException {
     Optional<Credentials> keys = unsigned || profile != null ? Optional.empty() : variableKeys();
-    Optional<String> named = Optional.ofNullable(profile).or(() -> variable("AWS_PROFILE"));
-    if (named.isEmpty() && !isTls) {
-      return new Signing(region(Optional.empty()), keys, Optional.empty());
+    if (unsigned || keys.isPresent() || chosen.profile().isEmpty()) {
+      return keys;
     }
-    String name = named.orElse("default");
-    boolean needsKeys = !unsigned && keys.isEmpty();
+    AwsProfile found = chosen.profile().get();
+    // A default profile that is meant for AWS must not keep commands from reaching a local server.
+    if (!chosen.isNamed()
+        && !"https".equals(address.getScheme())
+        && !found.dynamoDbEndpoint().equals(Optional.of(address.toString()))) {
+      return Optional.empty();
+    }
     try {
-      Optional<AwsProfile> found = AwsProfile.find(name, environment);
-      if (found.isEmpty() && named.isPresent()) {
-        throw new IOException("there is no AWS profile " + named.get());
-      }
-      String chosen = region(found);
-      return new Signing(
-          chosen,
-          needsKeys && found.isPresent()
-              ? Optional.of(found.get().credentials(chosen).withSource("the AWS profile " + name))
-              : keys,
-          profile == null
-              ? Optional.empty()
-              : found.flatMap(settings -> settings.setting("endpoint_url")));
+      return Optional.of(found.credentials(signed).withSource("the AWS profile " + chosen.name()));
     } catch (IOException failed) {
-      if (profile != null || (needsKeys && isTls && named.isPresent())) {
+      if (chosen.isNamed()) {
         throw failed;
       }
-      // A profile that is meant for AWS must not keep commands from reaching a local server.
-      if (needsKeys) {
-        LoggerFactory.getLogger(ServerOptions.class)
-            .warn("requests are not signed: {}", failed.getMessage());
-      }
-      return new Signing(region(Optional.empty()), keys, Optional.empty());
+      LoggerFactory.getLogger(ServerOptions.class)
+          .warn("requests are not signed: {}", failed.getMessage());
+      return Optional.empty();
     }
   }
 
-  /** Reads only this file, so that no setting in {@code ~/.aws} changes what it means. */
-  private Signing fromFile(Path file) throws IOException {
+  private String sectionName() {
+    return profile == null ? "default" : profile;
+  }
+
+  /** Reads only this file, so that no setting in {@code ~/.aws} changes its keys. */
+  private AwsProfile fromFile(Path file) throws IOException {
     if (unsigned) {
       throw new IOException("--credentials and --unsigned exclude each other");
     }
@@ -93,37 +104,29 @@ record ServerChoice(
               + file
               + (Files.isRegularFile(file) ? ": permission denied" : ": no such file"));
     }
-    String name = profile == null ? "default" : profile;
-    Optional<AwsProfile> found =
-        AwsProfile.find(
-            name, Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toAbsolutePath().toString()));
-    if (found.isEmpty()) {
-      throw new IOException(file + " has no profile [" + name + "]");
-    }
-    String chosen = region(found);
-    Credentials keys = found.get().credentials(chosen).withSource("[" + name + "] in " + file);
-    return new Signing(chosen, Optional.of(keys), Optional.empty());
+    return AwsProfile.find(
+            sectionName(), Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toAbsolutePath().toString()))
+        .orElseThrow(() -> new IOException(file + " has no profile [" + sectionName() + "]"));
   }
 
-  /** The authorities to trust; empty for the platform's. */
-  Optional<ServerTrust> trust(boolean isTls) throws IOException {
+  private Optional<ServerTrust> trust(ProfileChoice chosen, boolean isTls) throws IOException {
     if (caCertificate != null) {
       if (!isTls) {
         throw new IOException("--ca-cert needs an https:// endpoint");
       }
       return Optional.of(ServerTrust.only(caCertificate));
     }
-    Optional<String> bundle = variable("AWS_CA_BUNDLE");
+    Optional<String> bundle = chosen.caBundle();
     return isTls && bundle.isPresent()
         ? Optional.of(ServerTrust.withPlatform(Path.of(bundle.get())))
         : Optional.empty();
   }
 
-  private String region(Optional<AwsProfile> found) {
+  private String region(Optional<String> ofProfile) {
     return Optional.ofNullable(region)
         .or(() -> variable("AWS_REGION"))
         .or(() -> variable("AWS_DEFAULT_REGION"))
-        .or(() -> found.flatMap(settings -> settings.setting("region")))
+        .or(() -> ofProfile)
         .orElse("us-east-1");
   }
 

@@ -12,12 +12,7 @@ import picocli.CommandLine.Option;
 public final class ServerOptions {
   private final Map<String, String> environment;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      description =
-          "The server. Default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL or"
-              + " http://127.0.0.1:8000.")
+  @Option(names = "--endpoint", paramLabel = "URL", description = ServerAddress.HELP)
   private @Nullable String address;
 
   @Option(
@@ -72,18 +67,12 @@ public final class ServerOptions {
 
   /** Like {@link #read()}, for a command that may use TLS for another connection. */
   public Endpoint read(boolean alsoUsesTls) {
-    URI given = URI.create(address == null ? ServerAddress.of(environment) : address);
+    URI given = address == null ? null : URI.create(address);
     ServerChoice choice =
         new ServerChoice(environment, region, profile, credentials, caCertificate, unsigned);
     try {
-      ServerChoice.Signing signing = choice.signing(given);
-      boolean isChosen = address != null || ServerAddress.isSet(environment);
-      URI server = isChosen ? given : signing.profileAddress().map(URI::create).orElse(given);
-      return new Endpoint(
-          server,
-          signing.region(),
-          signing.keys(),
-          choice.trust(alsoUsesTls || "https".equals(server.getScheme())));
+      ServerChoice.Server server = choice.resolve(given, alsoUsesTls);
+      return new Endpoint(server.address(), server.region(), server.keys(), server.trust());
     } catch (IOException failed) {
       throw new IllegalArgumentException(failed.getMessage(), failed);
     }

@@ -3,7 +3,7 @@
  * the program was called, and properties of the terminal.
  *
  * <p>Invariant: {@link dev.partita.cli.options.ServerAddress} decides which server is used, in the
- * same order as AWS's own tools; only {@code --profile} can replace its default.
+ * same order as AWS's own tools.
  */
 @NullMarked
 package dev.partita.cli.options;

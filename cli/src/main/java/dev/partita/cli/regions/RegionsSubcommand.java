@@ -25,6 +25,12 @@ abstract class RegionsSubcommand implements Callable<Integer> {
   /** Returns the exit code. */
   abstract int run(AdminClient client, PrintWriter out) throws IOException;
 
+  /** Names the server whose data the command reads or changes. */
+  final void announce(String verb, AdminClient client) {
+    PrintWriter err = Objects.requireNonNull(spec, "not parsed").commandLine().getErr();
+    err.println("partita regions: " + verb + " " + client.endpoint());
+  }
+
   @Override
   public Integer call() {
     CommandLine command = Objects.requireNonNull(spec, "not parsed").commandLine();

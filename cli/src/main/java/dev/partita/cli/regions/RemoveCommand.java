@@ -36,6 +36,7 @@ final class RemoveCommand extends RegionsSubcommand {
 
   @Override
   int run(AdminClient client, PrintWriter out) throws IOException {
+    announce("changes", client);
     Map<String, Object> request = new HashMap<>(Map.of("Region", lost, "Force", isForced));
     if (table != null) {
       request.put("TableName", table);

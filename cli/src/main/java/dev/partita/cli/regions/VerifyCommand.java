@@ -35,6 +35,7 @@ final class VerifyCommand extends RegionsSubcommand {
 
   @Override
   int run(AdminClient client, PrintWriter out) throws IOException {
+    announce("reads", client);
     Map<String, Object> request = new HashMap<>(Map.of("TableName", table));
     long items = 0;
     long tombstones = 0;

@@ -16,7 +16,8 @@ final class Script {
   private final boolean json;
   private final PrintWriter out;
   private final PrintWriter err;
-  private boolean hasNamedServer;
+  private boolean hasRun;
+  private boolean hasChanged;
 
   Script(
       ApiClient client, Surroundings surroundings, boolean json, PrintWriter out, PrintWriter err) {
@@ -40,10 +41,13 @@ final class Script {
   }
 
   void run(String statement) throws IOException {
-    if (!hasNamedServer && !StatementReader.isSelect(statement)) {
-      err.println("partita sql: changes " + client.endpoint().address());
-      hasNamedServer = true;
+    boolean changes = !StatementReader.isSelect(statement);
+    if (!hasRun || (changes && !hasChanged)) {
+      err.println(
+          "partita sql: " + (changes ? "changes " : "reads ") + client.endpoint().address());
     }
+    hasRun = true;
+    hasChanged |= changes;
     String summary = runner.run(statement, this::show);
     if (!json) {
       out.println(summary);

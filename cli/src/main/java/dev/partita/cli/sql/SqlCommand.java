@@ -1,6 +1,7 @@
 package dev.partita.cli.sql;
 
 import dev.partita.cli.options.EncodingOption;
+import dev.partita.cli.options.OptionRules;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.ProcessArguments;
@@ -92,6 +93,7 @@ public final class SqlCommand implements Callable<Integer> {
     boolean prompts = surroundings.terminalIn() && surroundings.terminalOut();
     try {
       if (commands.isEmpty() && prompts && !json) {
+        OptionRules.refuse(command.commandLine(), "does not apply to the prompt", "--encoding");
         return Prompt.run(client, environment, surroundings);
       }
       Script script = new Script(client, surroundings, json, out, err);

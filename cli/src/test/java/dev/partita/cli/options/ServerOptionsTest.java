@@ -48,6 +48,22 @@ class ServerOptionsTest {
         [profile shop]
         region = eu-west-1
         endpoint_url = http://127.0.0.1:9100
+        [profile staging]
+        endpoint_url = http://127.0.0.1:9200
+        services = own
+        [services own]
+        s3 =
+          endpoint_url = http://127.0.0.1:9300
+        dynamodb =
+          endpoint_url = http://127.0.0.1:9400
+        [profile deaf]
+        endpoint_url = http://127.0.0.1:9500
+        ignore_configured_endpoint_urls = True
+        [profile dangling]
+        services = none
+        [profile secure]
+        endpoint_url = https://127.0.0.1:9600
+        ca_bundle = missing.pem
         [profile keyless]
         output = json
         [profile temporary]
@@ -71,7 +87,7 @@ class ServerOptionsTest {
     environment.put("AWS_PROFILE", "shop");
     assertEquals("SHOP", key());
     assertEquals("eu-west-1", read().region());
-    assertEquals(8000, read().address().getPort());
+    assertEquals(9100, read().address().getPort());
     assertEquals(Optional.empty(), read("--unsigned").credentials());
     environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "VARIABLE", "AWS_SECRET_ACCESS_KEY", "fake"));
     assertEquals("VARIABLE", key());
@@ -80,16 +96,85 @@ class ServerOptionsTest {
   }
 
   @Test
-  void anUnusableProfileIsNamedUnlessALocalServerNeedsNone() {
+  void anUnusableProfileIsAnError() {
     for (String profile : new String[] {"keyless", "missing"}) {
       environment.put("AWS_PROFILE", profile);
-      assertEquals(Optional.empty(), read().credentials());
-      for (String word : new String[] {TLS, "--profile=" + profile}) {
+      for (String word : new String[] {TLS, "--region=eu-west-1", "--profile=" + profile}) {
         String message =
             assertThrows(IllegalArgumentException.class, () -> read(word)).getMessage();
         assertTrue(message.contains("AWS profile " + profile), message);
       }
     }
+  }
+
+  private int port(String... words) throws IOException {
+    int port = read(words).address().getPort();
+    AdminOptions admin = CommandLine.populateCommand(new AdminOptions(environment), words);
+    assertEquals(port, admin.client().endpoint().getPort());
+    return port;
+  }
+
+  private void useVariableKeys() {
+    environment.putAll(Map.of("AWS_ACCESS_KEY_ID", "VARIABLE", "AWS_SECRET_ACCESS_KEY", "fake"));
+  }
+
+  private String refusal(String... words) {
+    return assertThrows(IllegalArgumentException.class, () -> read(words)).getMessage();
+  }
+
+  @Test
+  void theEndpointIsFoundInTheOrderOfBotocore() throws IOException {
+    useVariableKeys();
+    assertEquals(8000, port());
+    environment.put("AWS_DEFAULT_PROFILE", "shop");
+    assertEquals(9100, port());
+    environment.put("AWS_PROFILE", "staging");
+    assertEquals(9400, port());
+    assertEquals(9100, port("--profile=shop"));
+    assertEquals(9400, port("--credentials=" + home.resolve(".aws/credentials")));
+    environment.put("AWS_ENDPOINT_URL", "http://127.0.0.1:9001");
+    assertEquals(9001, port("--profile=shop"));
+    environment.put("AWS_ENDPOINT_URL_DYNAMODB", "http://127.0.0.1:9002");
+    assertEquals(9002, port());
+    assertEquals(9003, port("--endpoint=http://127.0.0.1:9003"));
+  }
+
+  @Test
+  void configuredEndpointsCanBeIgnored() throws IOException {
+    useVariableKeys();
+    environment.put("AWS_PROFILE", "deaf");
+    environment.put("AWS_ENDPOINT_URL", "http://127.0.0.1:9001");
+    assertEquals(8000, port());
+    assertEquals(9003, port("--endpoint=http://127.0.0.1:9003"));
+    environment.put("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "false");
+    assertEquals(9001, port());
+    environment.put("AWS_IGNORE_CONFIGURED_ENDPOINT_URLS", "TRUE");
+    assertEquals(8000, port("--profile=shop"));
+  }
+
+  @Test
+  void theDefaultProfileNamesAServerWithItsRegionAndKeys() throws IOException {
+    Path config = home.resolve("other");
+    environment.put("AWS_CONFIG_FILE", config.toString());
+    Files.writeString(config, "[default]\nregion = eu-north-1\n");
+    assertEquals("eu-north-1", read().region());
+    assertEquals(Optional.empty(), read().credentials());
+    Files.writeString(config, "[default]\nendpoint_url = http://127.0.0.1:9700\n");
+    assertEquals(9700, port());
+    assertEquals("USUAL", key());
+    Files.writeString(config, "endpoint_url");
+    assertTrue(refusal().contains("failed to read the AWS profiles"), refusal());
+  }
+
+  @Test
+  void aBrokenSettingOfAProfileIsAnError() {
+    useVariableKeys();
+    environment.put("AWS_PROFILE", "dangling");
+    assertTrue(refusal().contains("[services none]"), refusal());
+    environment.put("AWS_PROFILE", "secure");
+    assertTrue(refusal().contains("missing.pem"), refusal());
+    environment.put("AWS_PROFILE", "missing");
+    assertTrue(refusal(TLS).contains("there is no AWS profile missing"), refusal(TLS));
   }
 
   @Test

@@ -63,7 +63,26 @@ public final class AwsProfile {
 
   /** A setting of the profile, such as {@code region}. */
   public Optional<String> setting(String name) {
-    return profile.property(name);
+    return profile.property(name).filter(value -> !value.isEmpty());
+  }
+
+  /**
+   * The endpoint in the profile's {@code services} section, or else its own.
+   *
+   * @throws IOException if it names a section that does not exist
+   */
+  public Optional<String> dynamoDbEndpoint() throws IOException {
+    Optional<String> services = setting("services");
+    Optional<Profile> section = services.flatMap(name -> files.get().getSection("services", name));
+    if (services.isPresent() && section.isEmpty()) {
+      throw new IOException(
+          "the AWS profile %s needs the missing section [services %s]"
+              .formatted(profile.name(), services.get()));
+    }
+    return section
+        .flatMap(found -> found.property("dynamodb.endpoint_url"))
+        .filter(address -> !address.isEmpty())
+        .or(() -> setting("endpoint_url"));
   }
 
   /**

@@ -50,7 +50,7 @@ public record CommandRun(int exitCode, String output) {
   /** Runs another program, which may run {@code partita}, in the same way. */
   static CommandRun of(ProcessBuilder builder, Map<String, String> environment, String input)
       throws IOException, InterruptedException {
-    builder.environment().keySet().removeIf(name -> name.matches("(AWS|PARTITA)_.*"));
+    isolate(builder);
     builder.environment().putAll(environment);
     Process process = builder.redirectErrorStream(true).start();
     try (OutputStream in = process.getOutputStream()) {
@@ -64,6 +64,13 @@ public record CommandRun(int exitCode, String output) {
       throw new IllegalStateException("did not end: " + output);
     }
     return new CommandRun(process.exitValue(), output);
+  }
+
+  /** Hides the developer's variables and AWS profiles from a process. */
+  public static void isolate(ProcessBuilder builder) {
+    builder.environment().keySet().removeIf(name -> name.matches("(AWS|PARTITA)_.*"));
+    builder.environment().put("AWS_CONFIG_FILE", "/dev/null");
+    builder.environment().put("AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
   }
 
   /** The command line for {@code partita}, without arguments. */

@@ -79,7 +79,9 @@ class SqlCommandTest {
     }
     CommandRun run = sql("", "--json", "-c", "SELECT * FROM \"" + table + "\" WHERE p = 'a'");
     assertEquals(0, run.exitCode());
-    assertEquals(8, run.output().lines().count());
+    assertEquals(
+        "partita sql: reads " + server.address(), run.output().lines().toList().getFirst());
+    assertEquals(8, run.output().lines().skip(1).count());
     assertEquals(
         Json.parse("{\"p\":{\"S\":\"a\"},\"s\":{\"N\":\"7\"},\"text\":{\"S\":\"" + text + "\"}}"),
         Json.parse(run.output().lines().toList().getLast()));

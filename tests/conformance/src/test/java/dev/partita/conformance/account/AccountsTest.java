@@ -388,18 +388,19 @@ class AccountsTest {
   @Test
   void theCommandManagesAccounts() throws IOException, InterruptedException {
     String id = "222222222222";
-    assertEquals(new CommandRun(0, id + "\n"), command("fork", id));
+    String changes = "partita accounts: changes " + server.process.address() + "\n";
+    assertEquals(new CommandRun(0, changes + id + "\n"), command("fork", id));
     server.put(id, ORDERS, "a", "x").ok();
-    String second = command("fork", "--from", id).output().strip();
-    assertEquals(new CommandRun(0, ""), command("reset", id));
+    String second = command("fork", "--from", id).output().lines().toList().getLast();
+    assertEquals(new CommandRun(0, changes), command("reset", id));
     assertEquals(SEED, server.ids(id, ORDERS));
     assertEquals(List.of("a", "seed"), server.ids(second, ORDERS));
-    assertEquals(new CommandRun(0, ""), command("reset", id, "--from", second));
+    assertEquals(new CommandRun(0, changes), command("reset", id, "--from", second));
     assertEquals(List.of("a", "seed"), server.ids(id, ORDERS));
-    assertEquals(new CommandRun(0, ""), command("drop", second));
+    assertEquals(new CommandRun(0, changes), command("drop", second));
     assertEquals(new CommandRun(0, DEFAULT + "\n" + id + "\n"), command("list"));
     assertEquals(
-        new CommandRun(1, "partita accounts: there is no account " + second + "\n"),
+        new CommandRun(1, changes + "partita accounts: there is no account " + second + "\n"),
         command("drop", second));
   }
 

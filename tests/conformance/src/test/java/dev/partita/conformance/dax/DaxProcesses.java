@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.conformance.CommandRun;
 import dev.partita.conformance.Patience;
 import dev.partita.conformance.ProgramClasses;
 import dev.partita.conformance.ServerProcess;
@@ -66,8 +67,8 @@ public final class DaxProcesses {
 
   /** Replaces the developer's AWS settings by fake credentials. */
   static void isolate(ProcessBuilder builder) {
+    CommandRun.isolate(builder);
     Map<String, String> environment = builder.environment();
-    environment.keySet().removeIf(name -> name.matches("(AWS|PARTITA)_.*"));
     environment.put("AWS_ACCESS_KEY_ID", "key");
     environment.put("AWS_SECRET_ACCESS_KEY", "secret");
     environment.put("AWS_REGION", "us-east-1");

@@ -65,7 +65,7 @@ final class Migrator implements AutoCloseable {
     line.addAll(List.of(words(command, options)));
     ProcessBuilder builder =
         new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
-    builder.environment().keySet().removeIf(name -> name.matches("(AWS|PARTITA)_.*"));
+    CommandRun.isolate(builder);
     builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
     builder.environment().putAll(environment);
     process = builder.start();

@@ -173,13 +173,20 @@ class ReplicationOutageTest {
     CommandRun diverged = command(US, "verify", "items");
     assertEquals(4, diverged.exitCode(), diverged.output());
     assertTrue(
-        diverged.output().startsWith("{\"pk\":{\"S\":\"missed\"}}\n  eu-west-1: absent\n"),
+        diverged
+            .output()
+            .startsWith(
+                "partita regions: reads "
+                    + regions.endpoint(US)
+                    + "\n{\"pk\":{\"S\":\"missed\"}}\n  eu-west-1: absent\n"),
         diverged.output());
     CommandRun refused = command(US, "remove", EU);
     assertEquals(1, refused.exitCode());
     assertTrue(refused.output().contains("is reachable"), refused.output());
     regions.cut(US, EU);
-    assertEquals(new CommandRun(0, "Removed eu-west-1 from items\n"), command(US, "remove", EU));
+    String changes = "partita regions: changes " + regions.endpoint(US) + "\n";
+    assertEquals(
+        new CommandRun(0, changes + "Removed eu-west-1 from items\n"), command(US, "remove", EU));
     Patience.await("the table is regional", () -> !table.describe(US).has("Replicas"));
   }
 
