@@ -90,7 +90,8 @@ public final class CommandTarget implements TriggerHandler {
         return new DeliveryOutcome.Failed(
             command.getFirst()
                 + " did not read the event on its standard input; for a Lambda handler, use"
-                + " --handler FILE.FUNCTION; to discard the event, use sh -c 'cat >/dev/null; COMMAND'");
+                + " --handler FILE.FUNCTION; to discard the event, use"
+                + " sh -c 'cat >/dev/null; COMMAND'");
       }
       return outcome(exitCode, output);
     } finally {

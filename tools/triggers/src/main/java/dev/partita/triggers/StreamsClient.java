@@ -107,7 +107,7 @@ final class StreamsClient implements AutoCloseable {
       if (!latestStreamArn(table).orElse(endedArn).equals(endedArn)) {
         throw new TriggerException(
             ("the stream was disabled or its table deleted, and %s has a new stream, whose"
-                    + " changes are not delivered; start again, with a new checkpoint if there is one")
+                    + " changes are not delivered; start again, without the old checkpoint")
                 .formatted(table));
       }
     } catch (StreamsException e) {
