@@ -64,7 +64,9 @@ final class StatementReader {
   }
 
   private static boolean isComment(String text, int start) {
-    return text.startsWith("--", start) || text.startsWith("/*", start);
+    // An unclosed comment counts as a statement, so that it fails instead of hiding the rest.
+    return text.startsWith("--", start)
+        || (text.startsWith("/*", start) && text.indexOf("*/", start + 2) >= 0);
   }
 
   /** The end of a quoted text, a comment or a single character. */

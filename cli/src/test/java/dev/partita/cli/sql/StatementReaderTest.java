@@ -24,6 +24,12 @@ class StatementReaderTest {
   }
 
   @Test
+  void anUnclosedCommentDoesNotHideTheRestOfAScript() {
+    assertTrue(StatementReader.read("a; /* b\nDELETE FROM t;").isOpen());
+    assertTrue(StatementReader.read("a; /*/").isOpen());
+  }
+
+  @Test
   void aCommentBeginsNothing() {
     assertFalse(StatementReader.read("a; -- b").isOpen());
     assertTrue(StatementReader.isSelect("/* a */ -- b\n select 1"));
