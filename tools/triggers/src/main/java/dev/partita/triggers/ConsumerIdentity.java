@@ -2,8 +2,7 @@ package dev.partita.triggers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.partita.base.signature.Sha256;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -35,12 +34,7 @@ record ConsumerIdentity(String id, String label) {
     parts.addAll(target);
     batching.events().stream().map(EventName::name).sorted().forEach(parts::add);
     batching.filters().stream().sorted().forEach(parts::add);
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(String.join("\0", parts).getBytes(UTF_8));
-      return new ConsumerIdentity(HexFormat.of().formatHex(hash, 0, ID_BYTES), label);
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every JDK has SHA-256", impossible);
-    }
+    byte[] hash = Sha256.of(String.join("\0", parts).getBytes(UTF_8));
+    return new ConsumerIdentity(HexFormat.of().formatHex(hash, 0, ID_BYTES), label);
   }
 }
