@@ -1,6 +1,7 @@
 package dev.partita.cli.cluster;
 
 import dev.partita.base.Clock;
+import dev.partita.base.file.PrivateFiles;
 import dev.partita.cli.cert.LocalCertificates;
 import java.io.IOException;
 import java.io.Reader;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 record LocalCluster(Path directory, int size, int port, int founders) {
   static final int NODES_MIN = 1;
   static final int NODES_MAX = 9;
+
+  private static final Pattern GENERATED_LINE =
+      Pattern.compile(
+          "# Node \\d+ of a cluster .*|(cluster|nodes?|port|memory|data|object-store|auth"
+              + "|certificates|tls-(cert|key)|dax(-port|-certificate|-key)?)[ :=].*");
   private static final int PORTS_BETWEEN_NODES = 2;
 
   /** A new cluster. */
@@ -70,7 +77,7 @@ record LocalCluster(Path directory, int size, int port, int founders) {
     }
   }
 
-  private static Properties read(Path file) throws IOException {
+  static Properties read(Path file) throws IOException {
     Properties properties = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
       properties.load(reader);
@@ -142,7 +149,7 @@ record LocalCluster(Path directory, int size, int port, int founders) {
       throws IOException {
     String security = security(firstNode, auth, tls);
     Path objects = directory.resolve("objects");
-    Files.createDirectories(objects);
+    PrivateFiles.tighten(Files.createDirectories(objects));
     for (int node = firstNode; node <= size; node++) {
       Path home = directory.resolve("node" + node);
       Files.createDirectories(home);
@@ -167,7 +174,8 @@ record LocalCluster(Path directory, int size, int port, int founders) {
                       escape(home.resolve("data")),
                       escape(objects))
               + security
-              + (daxPort == 0 ? "" : dax(daxPort + node - 1)));
+              + (daxPort == 0 ? "" : "dax: true\ndax-port: %d\n".formatted(daxPort + node - 1))
+              + addedLines(node));
     }
     Files.writeString(
         file(directory),
@@ -195,13 +203,17 @@ record LocalCluster(Path directory, int size, int port, int founders) {
             .formatted(escape(files.directory()), escape(files.certificate()), escape(files.key()));
   }
 
-  private String dax(int daxPort) {
-    LocalCertificates files = certificates();
-    return "dax: true\ndax-port: %d\n".formatted(daxPort)
-        + (files.exist()
-            ? "dax-certificate: %s\ndax-key: %s\n"
-                .formatted(escape(files.certificate()), escape(files.key()))
-            : "");
+  /** The user's own lines in a node's file; for a new node, those of node 1. */
+  private String addedLines(int node) throws IOException {
+    Path own = node(node).configuration();
+    Path file = Files.exists(own) ? own : node(1).configuration();
+    if (!Files.exists(file)) {
+      return "";
+    }
+    return Files.readAllLines(file).stream()
+        .filter(GENERATED_LINE.asMatchPredicate().negate())
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
   }
 
   /** They exist if the cluster uses TLS. */

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -94,13 +95,24 @@ final class LocalNode {
     }
     logStart = Files.exists(log()) ? Files.size(log()) : 0;
     Process started =
-        new ProcessBuilder(List.of(program, "start", "--config", configuration().toString()))
+        new ProcessBuilder(command(program))
             .redirectErrorStream(true)
             .redirectInput(Path.of("/dev/null").toFile())
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
             .start();
     process.write(started.toHandle());
     launched = true;
+  }
+
+  List<String> command(String program) throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of(program, "start", "--config", configuration().toString()));
+    String mode = LocalCluster.read(configuration()).getProperty("auth");
+    if (mode != null) {
+      // It comes from an option, so an inherited PARTITA_AUTH must not override it.
+      words.addAll(List.of("--auth", mode.strip()));
+    }
+    return words;
   }
 
   /**

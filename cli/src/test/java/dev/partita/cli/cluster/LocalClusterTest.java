@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,27 @@ class LocalClusterTest {
     founded.reopened().write("512M", 8111, "warn", /* tls= */ false);
     assertEquals(first, Files.readString(founded.node(1).configuration()));
     assertEquals(added, Files.readAllLines(founded.reopened().node(4).configuration()));
+  }
+
+  @Test
+  void settingsThatTheUserHasAddedSurviveARestartAndReachANewNode() throws IOException {
+    LocalCluster cluster = new LocalCluster(directory, 1, 8000);
+    cluster.write("512M", 8111, "warn", /* tls= */ false);
+    Path file = cluster.node(1).configuration();
+    Files.writeString(file, "archive-key-file: /key\n", StandardOpenOption.APPEND);
+
+    cluster.write("1G", 0, null, /* tls= */ false);
+
+    String text = Files.readString(file);
+    assertTrue(text.endsWith("objects\narchive-key-file: /key\n"), text);
+    assertTrue(Files.readString(cluster.addNode().configuration()).contains("archive-key-file"));
+  }
+
+  @Test
+  void aVariableDoesNotOverrideTheModeOfTheOption() throws IOException {
+    LocalCluster cluster = new LocalCluster(directory, 1, 8000);
+    cluster.write("512M", 0, "required", /* tls= */ false);
+    assertEquals(List.of("--auth", "required"), cluster.node(1).command("partita").subList(4, 6));
   }
 
   @Test
