@@ -249,6 +249,9 @@ final class ClusterLink {
             catalog,
             network,
             peers::isReachable,
+            (node, end) ->
+                Thread.startVirtualThread(
+                    () -> end.accept(quorumRecovery(catalog).objectionToRemoving(node))),
             basics.scheduler());
     entry.know(catalog);
     balancer = started;
@@ -294,15 +297,15 @@ final class ClusterLink {
 
   ReplicaAdmin admin(TableCatalog catalog) {
     return new ReplicaAdmin(
-        identity.text(),
-        logs,
-        new QuorumRecovery(
-            catalog,
-            recovery,
-            peers::isReachable,
-            node -> links.map().unreachable().contains(node),
-            basics.clock()),
-        verification,
-        directory.path());
+        identity.text(), logs, quorumRecovery(catalog), verification, directory.path());
+  }
+
+  private QuorumRecovery quorumRecovery(TableCatalog catalog) {
+    return new QuorumRecovery(
+        catalog,
+        recovery,
+        peers::isReachable,
+        node -> links.map().unreachable().contains(node),
+        basics.clock());
   }
 }

@@ -52,6 +52,7 @@ class NodeControlTest {
             metadata.catalog(),
             transport,
             _ -> false,
+            (_, end) -> end.accept(null),
             steps);
   }
 

@@ -19,6 +19,7 @@ import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.FieldWriter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,6 +64,7 @@ public final class NodeControl {
   private final LeaderCall leader;
   private final Scheduler scheduler;
   private final Predicate<NodeId> isReachable;
+  private final BiConsumer<NodeId, Consumer<@Nullable String>> quorums;
   private final Finalization finalization;
   private final StatusExchange statuses;
 
@@ -71,6 +73,8 @@ public final class NodeControl {
    *
    * @param formats those that this node reads
    * @param isReachable whether a node is there
+   * @param quorums finds out why the groups need a node, or null if they do not
+   * @param scheduler for the retries
    */
   public NodeControl(
       NodeId here,
@@ -78,18 +82,8 @@ public final class NodeControl {
       DataDirectory directory,
       TableCatalog catalog,
       Transport transport,
-      Predicate<NodeId> isReachable) {
-    this(here, formats, directory, catalog, transport, isReachable, RetryPolicy.VIRTUAL_THREADS);
-  }
-
-  /** The same, with a {@code scheduler} for the retries. */
-  public NodeControl(
-      NodeId here,
-      Formats formats,
-      DataDirectory directory,
-      TableCatalog catalog,
-      Transport transport,
       Predicate<NodeId> isReachable,
+      BiConsumer<NodeId, Consumer<@Nullable String>> quorums,
       Scheduler scheduler) {
     this.finalization = new Finalization(here, formats, directory, catalog, transport);
     this.statuses = new StatusExchange(transport);
@@ -97,6 +91,7 @@ public final class NodeControl {
     this.leader = new LeaderCall(catalog, transport);
     this.scheduler = scheduler;
     this.isReachable = isReachable;
+    this.quorums = quorums;
     transport.receive(
         KIND,
         (_, request, responder) ->
@@ -196,7 +191,8 @@ public final class NodeControl {
   private void carryOut(byte[] body, Consumer<@Nullable String> end) {
     FieldReader question = FieldReader.ofRecord(body);
     if (question.has(CHANGE)) {
-      changeHere(Change.valueOf(question.text(CHANGE)), question.text(NODE), end);
+      changeHere(
+          Change.valueOf(question.text(CHANGE)), question.text(NODE), /* hasQuorums= */ false, end);
     } else if (catalog.isLed()) {
       finalization.run(end);
     } else {
@@ -204,7 +200,8 @@ public final class NodeControl {
     }
   }
 
-  private void changeHere(Change change, String name, Consumer<@Nullable String> end) {
+  private void changeHere(
+      Change change, String name, boolean hasQuorums, Consumer<@Nullable String> end) {
     Membership present = catalog.membership();
     ClusterNode node =
         present.members().stream()
@@ -219,6 +216,19 @@ public final class NodeControl {
                 : change == Change.REMOVE ? objection(node, present) : null;
     if (refusal != null || node == null) {
       end.accept(refusal);
+      return;
+    }
+    if (change == Change.REMOVE && !hasQuorums) {
+      quorums.accept(
+          node.id(),
+          objection -> {
+            if (objection == null) {
+              // From the start, because the membership may have changed meanwhile.
+              changeHere(change, name, /* hasQuorums= */ true, end);
+            } else {
+              end.accept(objection);
+            }
+          });
       return;
     }
     ClusterNode.State state =

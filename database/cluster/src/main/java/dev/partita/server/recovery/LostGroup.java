@@ -22,9 +22,16 @@ record LostGroup(
   static @Nullable LostGroup find(int group, List<ReplicaReport> reports) {
     List<ReplicaReport> replicas =
         reports.stream().filter(replica -> replica.group() == group).toList();
-    if (replicas.stream().anyMatch(ReplicaReport::leads)) {
-      return null;
-    }
+    return replicas.stream().anyMatch(ReplicaReport::leads) ? null : among(group, replicas);
+  }
+
+  /** Whether the reported replicas are a quorum, whoever believes that it leads. */
+  static boolean hasQuorum(int group, List<ReplicaReport> reports) {
+    return among(group, reports.stream().filter(replica -> replica.group() == group).toList())
+        == null;
+  }
+
+  private static @Nullable LostGroup among(int group, List<ReplicaReport> replicas) {
     List<ReplicaReport> intact = replicas.stream().filter(ReplicaReport::isIntact).toList();
     ReplicaReport best =
         intact.stream()

@@ -16,8 +16,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,6 +124,32 @@ public final class QuorumRecovery {
       }
     }
     agent.rebuild(id, group, source);
+  }
+
+  /**
+   * Why removing a node could lose acknowledged writes; null if it cannot. Blocks. It asks the
+   * replicas for their voters, because placements move away from absent nodes without a quorum too.
+   */
+  public @Nullable String objectionToRemoving(NodeId removed) {
+    List<ReplicaReport> reports = new ArrayList<>();
+    for (ClusterNode node : catalog.membership().members()) {
+      if (!node.id().equals(removed) && isReachable.test(node.id())) {
+        try {
+          reports.addAll(agent.report(node.id()).replicas());
+        } catch (IOException | CompletionException _) {
+          // Its replicas count as missing.
+        }
+      }
+    }
+    return Stream.concat(Stream.of(0), dataGroups().stream())
+        .filter(group -> !LostGroup.hasQuorum(group, reports))
+        .findFirst()
+        .map(group ->
+            ("group %d has no quorum without %s, so the removal could lose acknowledged writes."
+                    + " Start the nodes that are down; if they cannot return, run 'partita cluster"
+                    + " recover'")
+                .formatted(group, removed))
+        .orElse(null);
   }
 
   /** A founding group holds nothing, and the metadata leader abandons it. */

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.conformance.CommandRun;
+import dev.partita.conformance.Patience;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +63,49 @@ class ProceduresTest {
       cluster.kill("a");
       cluster.write("d", 20, 100);
       cluster.assertAllItems("d");
+    }
+  }
+
+  @Test
+  void nodesThatAQuorumNeedsAreNotRemoved() throws Exception {
+    try (Deployment cluster = new Deployment(directory, "replication-groups: 1")) {
+      cluster.configure("abcde", "abcde");
+      cluster.start("abcde");
+      cluster.createTable("a");
+      cluster.write("a", 20, 100);
+      cluster.awaitHealthy();
+      Predicate<String> holds = node -> Files.exists(cluster.data(node).resolve("groups/1"));
+      List<String> nodes = List.of("a", "b", "c", "d", "e");
+      Patience.await("three replicas", () -> nodes.stream().filter(holds).count() == 3);
+      List<String> voters = nodes.stream().filter(holds).toList();
+      String first = voters.get(0);
+      String second = voters.get(1);
+      String survivor = voters.get(2);
+
+      cluster.kill(first + second);
+      cluster.awaitText(survivor, "cluster", "\"unavailable\"");
+      Patience.await(
+          "the refusal",
+          () -> {
+            CommandRun run = removal(cluster, survivor, first);
+            assertEquals(1, run.exitCode(), run.output());
+            return run.output().contains("group 1 has no quorum");
+          });
+
+      cluster.start(second);
+      cluster.write(survivor, 20, 100);
+      Patience.await("the removal", () -> removal(cluster, survivor, first).exitCode() == 0);
+      cluster.awaitHealthy();
+      cluster.assertAllItems(second);
+    }
+  }
+
+  private static CommandRun removal(Deployment cluster, String asked, String node) {
+    try {
+      return CommandRun.of(
+          "cluster", "remove", node, "--endpoint=" + cluster.node(asked).address());
+    } catch (IOException | InterruptedException failed) {
+      throw new AssertionError(failed);
     }
   }
 
