@@ -5,6 +5,7 @@ import static dev.partita.server.leadercall.ScriptedTransport.NOT_REACHED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
 import dev.partita.base.ClusterId;
@@ -59,6 +60,32 @@ class ClusterEntryTest {
         transport,
         Clock.SYSTEM,
         RandomSource.SYSTEM);
+  }
+
+  /** The scripted transport opens no socket. */
+  private ClusterEntry alone(String address) {
+    List<ClusterMember> members = List.of(ClusterMember.parse("here=" + address));
+    return new ClusterEntry(
+        new ClusterConfiguration(
+            new ClusterId("test"), FakeMetadata.HERE, members, 1_000, Duration.ofMinutes(1), null),
+        Formats.CURRENT,
+        transport,
+        Clock.SYSTEM,
+        RandomSource.SYSTEM);
+  }
+
+  @Test
+  void anEmptyNodeBootstrapsAloneOnlyOnLoopback(@TempDir Path path) throws InterruptedException {
+    try (DataDirectory directory = DataDirectory.open(path)) {
+      ClusterEntry reachable = alone("192.0.2.1:7000");
+      String refusal =
+          assertThrows(DataDirectoryException.class, () -> reachable.enter(directory)).getMessage();
+      assertTrue(refusal.contains("'nodes' names only this node"), refusal);
+      assertNull(directory.owner());
+
+      assertEquals(1, alone("127.0.0.1:7000").enter(directory).incarnation());
+      assertEquals(1, reachable.enter(directory).incarnation(), "a node with data starts");
+    }
   }
 
   @Test

@@ -3,6 +3,9 @@ package dev.partita.server.cluster;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
 import dev.partita.peer.certificate.CertificateFiles;
+import dev.partita.storage.DataDirectoryException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,25 @@ public record ClusterConfiguration(
 
   public List<ClusterMember> others() {
     return members.stream().filter(member -> !member.id().equals(node)).toList();
+  }
+
+  /**
+   * A node that knows no others cannot tell its first start from the loss of its disk. On loopback
+   * that is harmless, because no other machine can have joined it.
+   */
+  void checkMayBootstrap() {
+    if (!others().isEmpty()) {
+      return;
+    }
+    InetAddress own = new InetSocketAddress(self().host(), self().port()).getAddress();
+    if (own == null || !own.isLoopbackAddress()) {
+      throw new DataDirectoryException(
+          ("the data directory is empty and 'nodes' names only this node, so it would replace"
+                  + " cluster %s by an empty one. List the other nodes too. For a new cluster of one"
+                  + " node, start a single server and run 'partita cluster adopt'")
+              .formatted(cluster),
+          null);
+    }
   }
 
   public String names() {

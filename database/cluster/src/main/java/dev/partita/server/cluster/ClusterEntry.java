@@ -175,6 +175,7 @@ public final class ClusterEntry {
     ClusterSeat seat = ClusterSeat.read(directory, configuration);
     boolean isNew = seat == null;
     if (seat == null) {
+      configuration.checkMayBootstrap();
       isFounder = true;
       seat = ask(directory);
       seat.write(directory);

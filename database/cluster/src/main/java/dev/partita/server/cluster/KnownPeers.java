@@ -99,8 +99,8 @@ public final class KnownPeers implements Peers {
     Membership latest = catalog.membership();
     if (configured.isEmpty() && membership.members().size() < 2 && latest.members().size() > 1) {
       LOGGER.warn(
-          "The setting 'nodes' names only this node. Add the others: after the loss of its disk it"
-              + " could not find cluster {}, and would start an empty one",
+          "The setting 'nodes' names only this node. Add the others, which it needs to find"
+              + " cluster {} after the loss of its disk",
           configuration.cluster());
     }
     for (ClusterNode node : latest.nodes().values()) {
