@@ -183,6 +183,9 @@ class SecureCommandsTest {
           "Condition": {"StringEquals": {"aws:SourceVpc": "a", "AWS:PrincipalTag/team": "b"}}}}
         """;
     Files.writeString(file("checked.json"), policy);
+    assertHas("never supplies the condition key \"www.amazon.com:user_id\"", run(1, put));
+    assertHas("checked", run(1, "iam policies get checked" + ADMIN));
+    Files.writeString(file("checked.json"), policy.replace("Deny", "Allow"));
     assertEquals(
         List.of("www.amazon.com:user_id", "aws:SourceVpc"),
         succeeds(put)

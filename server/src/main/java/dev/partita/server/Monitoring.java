@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.access.authorization.TableAccess;
+import dev.partita.access.identity.AuthMode;
 import dev.partita.access.sts.TokenService;
 import dev.partita.base.Clock;
 import dev.partita.engine.Engine;
@@ -219,7 +220,10 @@ final class Monitoring implements AutoCloseable {
   ServiceHandler handler(TableAccess access) {
     return new ServiceHandler(
         new AuthorizedService(
-            (operation, parameters) -> services().metrics.execute(operation, parameters),
+            (operation, parameters) ->
+                services()
+                    .metrics
+                    .execute(operation, parameters, access.mode() == AuthMode.REQUIRED),
             (operation, parameters) -> services().metrics.permissions(operation, parameters),
             access,
             ServiceException.Kind.ACCESS_DENIED),

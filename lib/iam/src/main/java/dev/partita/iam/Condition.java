@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One operator on one key. */
 final class Condition {
@@ -33,6 +35,8 @@ final class Condition {
   }
 
   private final String key;
+  private final String writtenKey;
+  private final List<String> variableKeys;
   private final Quantifier quantifier;
   private final boolean ifExists;
   private final boolean negated;
@@ -60,6 +64,14 @@ final class Condition {
       throw new PolicyException("Invalid condition operator " + PolicyException.quote(operator));
     }
     comparison = compiled;
+    writtenKey = key;
+    variableKeys =
+        base.startsWith("String") || base.startsWith("Arn")
+            ? values.stream()
+                .map(value -> Template.parse(value, /* wildcards= */ false, variables))
+                .flatMap(template -> template.keysWithoutFallback().stream())
+                .toList()
+            : List.of();
     fixesKey =
         IDENTIFYING.contains(base)
             && !ifExists
@@ -84,6 +96,20 @@ final class Condition {
   /** Whether it holds only if one of {@code keys} has a value that the policy spells out. */
   boolean fixesOneOf(Set<String> keys) {
     return fixesKey && keys.contains(key);
+  }
+
+  /** Whether it tests an absent key, and so never holds. */
+  boolean neverHolds(Predicate<String> isAbsent) {
+    return isAbsent.test(key) && !holds(new Evaluation(ConditionKeys.NONE));
+  }
+
+  /** The absent keys that push it towards {@code outcome}, whatever the request. */
+  Stream<String> keysForcing(boolean outcome, Predicate<String> isAbsent) {
+    if (isAbsent.test(key)) {
+      return neverHolds(isAbsent) == outcome ? Stream.empty() : Stream.of(writtenKey);
+    }
+    // A value whose variable is absent matches nothing.
+    return negated == outcome ? variableKeys.stream().filter(isAbsent) : Stream.empty();
   }
 
   boolean holds(Evaluation evaluation) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A parsed and compiled policy document. */
@@ -127,6 +128,15 @@ public final class Policy {
    */
   public List<String> conditionKeys() {
     return PolicyKeys.of(document);
+  }
+
+  /**
+   * The keys whose absence makes it allow more than it says.
+   *
+   * @param isAbsent takes a key in lower case
+   */
+  public List<String> wideningKeys(Predicate<String> isAbsent) {
+    return statements.stream().flatMap(statement -> statement.wideningKeys(isAbsent)).toList();
   }
 
   /**

@@ -1,6 +1,8 @@
 package dev.partita.iam;
 
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,21 @@ record Statement(
       }
     }
     return true;
+  }
+
+  /** The absent keys that make an Allow apply to more requests, or a Deny to fewer. */
+  Stream<String> wideningKeys(Predicate<String> isAbsent) {
+    boolean allows = decision.allowed();
+    if (allows && conditions.stream().anyMatch(condition -> condition.neverHolds(isAbsent))) {
+      return Stream.empty();
+    }
+    Stream<String> ofResources =
+        resources.negated() == allows && !resources.all()
+            ? resources.arns().stream().flatMap(arn -> arn.keysWithoutFallback().stream())
+            : Stream.empty();
+    return Stream.concat(
+        ofResources.filter(isAbsent),
+        conditions.stream().flatMap(condition -> condition.keysForcing(allows, isAbsent)));
   }
 
   Principals.Match match(Principal caller) {

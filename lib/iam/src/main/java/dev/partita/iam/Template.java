@@ -88,6 +88,16 @@ final class Template {
         .toList();
   }
 
+  /** Those of {@link #keys} without which it matches nothing. */
+  List<String> keysWithoutFallback() {
+    return parts.stream()
+        .flatMap(part ->
+            part instanceof Variable each && each.fallback == null
+                ? Stream.of(each.key)
+                : Stream.empty())
+        .toList();
+  }
+
   /** The pattern; null if it has variables. */
   @Nullable Glob constant() {
     return constant;

@@ -30,6 +30,36 @@ class PolicyTest {
     assertRefused(PolicyKind.IDENTITY, json, start);
   }
 
+  private static List<String> widening(String effect, String fields) {
+    String json = statement("'Effect':'" + effect + "','Action':'*'," + fields);
+    return Policy.parse(PolicyKind.IDENTITY, "p", json.replace('\'', '"').replace('`', '\''))
+        .wideningKeys("x:absent"::equals);
+  }
+
+  private static void assertWidensOnly(String effect, String fields) {
+    assertEquals(List.of("x:absent"), widening(effect, fields), fields);
+    assertEquals(List.of(), widening(effect.equals("Deny") ? "Allow" : "Deny", fields), fields);
+  }
+
+  @Test
+  void findsTheAbsentKeysThatWidenAccess() {
+    String when = "'Resource':'*','Condition':";
+    assertWidensOnly("Allow", when + "{'ForAllValues:StringEquals':{'x:absent':'a'}}");
+    assertWidensOnly("Allow", when + "{'StringNotEquals':{'x:absent':'a'}}");
+    assertWidensOnly("Allow", when + "{'BoolIfExists':{'x:absent':true}}");
+    assertWidensOnly("Allow", when + "{'Null':{'x:absent':true}}");
+    assertWidensOnly("Allow", when + "{'StringNotLike':{'x:present':'${x:absent}'}}");
+    assertWidensOnly("Allow", "'NotResource':'arn:aws:dynamodb:*:*:table/${x:absent}'");
+    assertWidensOnly("Deny", when + "{'StringEquals':{'x:absent':'a'}}");
+    assertWidensOnly("Deny", when + "{'ForAnyValue:StringNotEquals':{'x:absent':'a'}}");
+    assertWidensOnly("Deny", when + "{'StringEquals':{'x:present':['a','${X:Absent}']}}");
+    assertWidensOnly("Deny", "'Resource':'arn:aws:dynamodb:*:*:table/${x:absent}'");
+    assertWidensOnly(
+        "Deny", when + "{'ForAllValues:StringLike':{'x:absent':'a'},'Null':{'x:absent':false}}");
+    assertEquals(
+        List.of(), widening("Deny", when + "{'StringEquals':{'x:present':'${x:absent, `a`}'}}"));
+  }
+
   @Test
   void refusesMalformedDocuments() {
     for (String json : List.of("", "{", "{}{}", "{'Statement':[}", "{'a':1,}")) {

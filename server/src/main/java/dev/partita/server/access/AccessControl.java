@@ -223,6 +223,11 @@ public final class AccessControl implements AutoCloseable {
   public Enforcement enforcement() {
     return new Enforcement() {
       @Override
+      public AuthMode mode() {
+        return AccessControl.this.mode();
+      }
+
+      @Override
       public @Nullable Requester requester(RequestContext context) {
         return checksNothing() ? null : service().enforcer.requester(context);
       }

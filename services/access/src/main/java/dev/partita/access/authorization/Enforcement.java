@@ -1,5 +1,6 @@
 package dev.partita.access.authorization;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.base.Internal;
 import dev.partita.iam.SelectionBudget;
 import dev.partita.model.api.RequestContext;
@@ -25,6 +26,11 @@ public interface Enforcement {
           return true;
         }
       };
+
+  /** The mode in force. */
+  default AuthMode mode() {
+    return AuthMode.OPEN;
+  }
 
   /**
    * The verified caller; null if policies do not apply to this request.

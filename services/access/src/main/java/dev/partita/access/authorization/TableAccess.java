@@ -1,5 +1,6 @@
 package dev.partita.access.authorization;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.access.resource.PolicyAuthors;
 import dev.partita.access.resource.ResourcePolicies;
 import dev.partita.base.Clock;
@@ -88,6 +89,11 @@ public final class TableAccess {
     };
   }
 
+  /** The mode in force. */
+  public AuthMode mode() {
+    return enforcement.mode();
+  }
+
   /** {@code others} with the operations on resource policies, and a CreateTable that takes one. */
   public List<Operation<?>> operations(List<Operation<?>> others) {
     return policies.addTo(others);
@@ -174,6 +180,11 @@ public final class TableAccess {
   }
 
   private record Authors(Enforcement enforcement, Authorizer authorizer) implements PolicyAuthors {
+    @Override
+    public AuthMode mode() {
+      return enforcement.mode();
+    }
+
     @Override
     public boolean exists(String arn) {
       return enforcement.principalExists(arn);

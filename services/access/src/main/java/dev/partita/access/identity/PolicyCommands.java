@@ -36,7 +36,7 @@ final class PolicyCommands {
   /** Checks a document and returns it without white space. */
   static String document(PolicyKind kind, String json) throws CommandException {
     try {
-      return Policy.parse(kind, "", json).document();
+      return PolicyWarnings.failingClosed(Policy.parse(kind, "", json)).document();
     } catch (PolicyException invalid) {
       throw CommandException.invalid("invalid policy: " + invalid.getMessage());
     }

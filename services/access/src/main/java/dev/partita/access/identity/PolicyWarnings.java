@@ -34,6 +34,22 @@ public final class PolicyWarnings {
 
   private PolicyWarnings() {}
 
+  /**
+   * Checks a new policy that will be enforced.
+   *
+   * @throws PolicyException if such a key widens access
+   */
+  public static Policy failingClosed(Policy policy) {
+    List<String> keys = policy.wideningKeys(key -> !isSupplied(key));
+    if (!keys.isEmpty()) {
+      throw new PolicyException(
+          "Partita never supplies the condition key "
+              + PolicyException.quote(keys.getFirst())
+              + ", so the policy would allow more than it says. Correct the key or remove its use");
+    }
+    return policy;
+  }
+
   /** One line for each such key of a policy that was just parsed. */
   public static List<String> of(Policy policy) {
     return policy.conditionKeys().stream()

@@ -1,11 +1,15 @@
 package dev.partita.access.resource;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.iam.Policy;
 import dev.partita.model.api.RequestContext;
 import java.util.Map;
 
 /** What the checks of a new resource policy need to know about principals. */
 public interface PolicyAuthors {
+  /** The mode in force. */
+  AuthMode mode();
+
   /** Whether a policy may name this user or role of the account. */
   boolean exists(String arn);
 

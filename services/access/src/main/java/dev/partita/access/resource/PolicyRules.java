@@ -1,5 +1,6 @@
 package dev.partita.access.resource;
 
+import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.PolicyWarnings;
 import dev.partita.iam.Policy;
 import dev.partita.iam.PolicyException;
@@ -76,6 +77,9 @@ final class PolicyRules {
       policy = Policy.parse(PolicyKind.RESOURCE, arn.path(), document);
       checkActions(policy, arn.kind().isEmpty() ? TABLE_ACTIONS : STREAM_ACTIONS);
       checkPrincipals(policy, arn.account(), authors);
+      if (authors.mode() != AuthMode.OPEN) {
+        PolicyWarnings.failingClosed(policy);
+      }
     } catch (PolicyException invalid) {
       throw ApiException.invalidValues(
           (invalid.isAboutPrincipal() ? "" : "Invalid policy document: ") + invalid.getMessage());

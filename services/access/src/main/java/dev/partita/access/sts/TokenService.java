@@ -9,6 +9,7 @@ import dev.partita.access.gate.Session;
 import dev.partita.access.gate.SessionAttributes;
 import dev.partita.access.gate.SessionTokens;
 import dev.partita.access.gate.VerifiedContext;
+import dev.partita.access.identity.PolicyWarnings;
 import dev.partita.access.identity.Profile;
 import dev.partita.access.identity.Role;
 import dev.partita.access.signature.AuthenticationException;
@@ -275,7 +276,10 @@ public final class TokenService implements RequestHandler {
 
   private static String sessionPolicy(@Nullable String json) throws Refused {
     try {
-      return json == null ? "" : Policy.parse(PolicyKind.SESSION, "Policy", json).document();
+      return json == null
+          ? ""
+          : PolicyWarnings.failingClosed(Policy.parse(PolicyKind.SESSION, "Policy", json))
+              .document();
     } catch (PolicyException invalid) {
       throw new Refused(400, "MalformedPolicyDocument", String.valueOf(invalid.getMessage()));
     }

@@ -217,6 +217,11 @@ public record Alarm(Map<String, Object> members) {
     return parameters().texts(state.actions);
   }
 
+  /** Those that are notifications. Scaling policies read the state themselves. */
+  List<String> notified(State state) {
+    return actions(state).stream().filter(action -> !action.contains(":scalingPolicy:")).toList();
+  }
+
   /** Its members without those of its state. */
   Map<String, Object> configuration() {
     Map<String, Object> configuration = new LinkedHashMap<>(members);

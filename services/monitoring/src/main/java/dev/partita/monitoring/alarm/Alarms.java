@@ -224,6 +224,30 @@ public final class Alarms {
     }
   }
 
+  /** Refuses a valid request that enables notifications, if they would reach nobody. */
+  public void requireDestination(String operation, Parameters asked) {
+    if (notifications.hasDestination()) {
+      return;
+    }
+    Stream<Alarm> enabled =
+        switch (operation) {
+          case "PutMetricAlarm" ->
+              asked.flag("ActionsEnabled", true)
+                  ? Stream.of(new Alarm(asked.members()))
+                  : Stream.empty();
+          case "EnableAlarmActions" ->
+              asked.texts("AlarmNames").stream().flatMap(name -> Stream.ofNullable(find(name)));
+          default -> Stream.empty();
+        };
+    if (enabled.anyMatch(
+        alarm -> Stream.of(State.values()).anyMatch(state -> !alarm.notified(state).isEmpty()))) {
+      throw new ServiceException(
+          Kind.INVALID_VALUE,
+          "The alarm's actions would notify nobody. Set alarm-webhook or alarm-command on the"
+              + " server, or set ActionsEnabled to false");
+    }
+  }
+
   /** An operation on alarms; null if the name is not one. */
   public @Nullable Map<String, ?> execute(String operation, Parameters asked) {
     return switch (operation) {
@@ -342,11 +366,7 @@ public final class Alarms {
     if (!after.name().startsWith("TargetTracking-")) {
       LOGGER.info("alarm {} is in state {}: {}", after.name(), after.state(), after.reason());
     }
-    // Scaling policies read the states of their alarms themselves.
-    List<String> actions =
-        after.actions(after.state()).stream()
-            .filter(action -> !action.contains(":scalingPolicy:"))
-            .toList();
+    List<String> actions = after.notified(after.state());
     if (!actions.isEmpty() && after.parameters().flag("ActionsEnabled", true)) {
       notifications.send(
           AlarmJson.notification(before, after, identity),

@@ -56,7 +56,15 @@ public final class CloudWatch implements ServiceHandler.Service {
 
   @Override
   public Map<String, ?> execute(String operation, Parameters request) {
+    return execute(operation, request, /* needsDestination= */ false);
+  }
+
+  /** The same; with {@code needsDestination}, alarms that could notify nobody are refused. */
+  public Map<String, ?> execute(String operation, Parameters request, boolean needsDestination) {
     Parameters parameters = model.validate(operation, request);
+    if (needsDestination) {
+      alarms.requireDestination(operation, parameters);
+    }
     SeriesReader reader = readers.get();
     return switch (operation) {
       case "GetMetricData" -> getMetricData(parameters, reader);

@@ -22,6 +22,11 @@ public final class Notifications implements AutoCloseable {
     }
   }
 
+  /** Whether a message would reach anybody. */
+  public boolean hasDestination() {
+    return !queues.isEmpty();
+  }
+
   /**
    * Queues a message without waiting for its delivery.
    *

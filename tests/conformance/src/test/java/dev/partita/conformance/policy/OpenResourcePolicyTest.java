@@ -24,7 +24,8 @@ class OpenResourcePolicyTest {
     String principal = "'Principal':{'AWS':'arn:aws:iam::" + Account.ID + ":role/anything'}";
     String policy =
         Account.policy(
-            Account.deny("*", arn, principal), Account.deny("*", arn, "'Principal':'*'"));
+            Account.deny("*", arn, principal, Account.when("StringEquals", "aws:SourceVpc", "v")),
+            Account.deny("*", arn, "'Principal':'*'"));
     String member = "'ResourcePolicy':'" + policy.replace("'", "\\'") + "'";
     String target = Account.quoted("{'ResourceArn':'" + arn + "'}");
     String stored;
