@@ -2,27 +2,37 @@
 
 const { fork } = require("./account.js");
 const { Partita } = require("./index.js");
+const { redirection } = require("./native.js");
 const { HOOK_MILLIS_MAX, SHARED_ENDPOINT, withAccounts } = require("./shared.js");
 
 /** @typedef {(action: () => Promise<void>, timeout: number) => void} Hook */
 /** @typedef {(setUp: (test: unknown) => Promise<() => Promise<void>>, timeout: number) => void} TestHook `setUp` resolves to the teardown. */
 
 /**
- * @param {{ beforeEach: Hook, afterAll: Hook }} hooks
+ * Refuses AWS from the first hook of the block until `partita` stops.
+ * @param {{ beforeAll: Hook, afterAll: Hook }} hooks @param {Partita} partita
+ */
+function enclose({ beforeAll, afterAll }, partita) {
+  beforeAll(async () => redirection().setFixture(partita, true), HOOK_MILLIS_MAX);
+  afterAll(() => partita.stop().finally(() => redirection().setFixture(partita, false)), HOOK_MILLIS_MAX);
+}
+
+/**
+ * @param {{ beforeAll: Hook, beforeEach: Hook, afterAll: Hook }} hooks
  * @param {import("./index.js").Settings} [settings]
  */
-function register({ beforeEach, afterAll }, settings) {
+function register({ beforeAll, beforeEach, afterAll }, settings) {
   const partita = new Partita(settings);
   beforeEach(() => partita.restart(), HOOK_MILLIS_MAX);
-  afterAll(() => partita.stop(), HOOK_MILLIS_MAX);
+  enclose({ beforeAll, afterAll }, partita);
   return partita;
 }
 
 /**
- * @param {{ aroundEach: TestHook, afterAll: Hook }} hooks
+ * @param {{ beforeAll: Hook, aroundEach: TestHook, afterAll: Hook }} hooks
  * @param {import("./index.js").Settings} [settings]
  */
-function registerAccounts({ aroundEach, afterAll }, settings) {
+function registerAccounts({ beforeAll, aroundEach, afterAll }, settings) {
   const shared = settings === undefined ? process.env[SHARED_ENDPOINT] : undefined;
   const own = new Partita(withAccounts(settings));
   /** @type {Promise<void> | undefined} */
@@ -42,7 +52,7 @@ function registerAccounts({ aroundEach, afterAll }, settings) {
       });
     };
   }, HOOK_MILLIS_MAX);
-  afterAll(() => own.stop(), HOOK_MILLIS_MAX);
+  enclose({ beforeAll, afterAll }, own);
 
   /** @param {unknown} test undefined for the only running one */
   return (test) => {

@@ -11,7 +11,7 @@ const hooksOf = ({ preset, globalSetup, globalTeardown, rootDir }) => ({ preset,
 /** @param {Config} config @param {object} globals */
 function withPreset(config, globals) {
   if (config.preset === "partita") throw new TypeError('withPartita replaces the preset "partita"; remove that');
-  if (config.globals?.partita) console.warn("partita: withPartita ignores globals.partita; pass the settings as its second argument");
+  if (config.globals?.partita) throw new TypeError("withPartita replaces globals.partita; pass the settings as its second argument");
   return {
     ...config,
     globalSetup: preset.globalSetup,

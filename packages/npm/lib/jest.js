@@ -1,6 +1,6 @@
 "use strict";
 
-const { afterAll, afterEach, beforeEach } = require("@jest/globals");
+const { afterAll, afterEach, beforeAll, beforeEach } = require("@jest/globals");
 const { register, registerAccounts } = require("./hooks.js");
 
 /**
@@ -8,7 +8,7 @@ const { register, registerAccounts } = require("./hooks.js");
  * @param {import("./index.js").Settings} [settings]
  */
 function usePartita(settings) {
-  return register({ afterAll, beforeEach }, settings);
+  return register({ afterAll, beforeAll, beforeEach }, settings);
 }
 
 /**
@@ -25,7 +25,7 @@ function useAccount(settings) {
     beforeEach(async () => void teardowns.push(await setUp("only")), timeout);
     afterEach(async () => teardowns.pop()?.(), timeout);
   };
-  const find = registerAccounts({ aroundEach, afterAll }, settings);
+  const find = registerAccounts({ beforeAll, aroundEach, afterAll }, settings);
   return () => find(undefined);
 }
 

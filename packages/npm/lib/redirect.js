@@ -69,6 +69,14 @@ function hookChildren() {
   }
 }
 
+function hook() {
+  if (isHooked) return;
+  isHooked = true;
+  hookTransport();
+  hookChildren();
+  syncBuiltinESMExports();
+}
+
 /**
  * @param {Target | undefined} target undefined ends the redirection
  * @param {Promise<unknown>} [ready] settles when the account exists
@@ -79,14 +87,16 @@ function redirectTo(target, ready = Promise.resolve(), scope = globalThis) {
   const previous = routing.target;
   Object.assign(routing, { target, ready });
   if (!target) return previous;
-  if (!isHooked) {
-    isHooked = true;
-    hookTransport();
-    hookChildren();
-    syncBuiltinESMExports();
-  }
+  hook();
   hookFetch(scope);
   return previous;
+}
+
+/** Refuses DynamoDB's AWS hosts while any fixture runs. @param {object} fixture @param {boolean} isRunning */
+function setFixture(fixture, isRunning) {
+  if (isRunning) routing.fixtures.add(fixture);
+  else routing.fixtures.delete(fixture);
+  hook();
 }
 
 /** Redirects a child process like its parent. */
@@ -102,4 +112,4 @@ function keepReachable(endpoint) {
   setOwn(addressOfUrl(new URL(endpoint)), true);
 }
 
-module.exports = { keepReachable, redirectAsInherited, redirectTo };
+module.exports = { keepReachable, redirectAsInherited, redirectTo, setFixture };

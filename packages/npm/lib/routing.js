@@ -34,6 +34,8 @@ const routing = {
   target: undefined,
   /** Settles when the target's account exists. @type {Promise<unknown>} */
   ready: Promise.resolve(),
+  /** The running fixtures. They refuse AWS without a target. */
+  fixtures: new Set(),
 };
 
 /** The variables that pass the suite's servers on. */
@@ -76,7 +78,7 @@ function targetOfConnection(address) {
 }
 
 /** @param {string} host */
-const isRefused = (host) => routing.target !== undefined && AWS_HOST.test(host);
+const isRefused = (host) => (routing.target !== undefined || routing.fixtures.size > 0) && AWS_HOST.test(host);
 
 /** The endpoint at which any key reaches the account. @param {Target} target */
 const urlOf = ({ endpoint, id }) => new URL(`/account/${id}`, endpoint);

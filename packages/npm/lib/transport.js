@@ -49,7 +49,12 @@ function pairsOf(headers) {
 const lookUp = (pairs) => (name) => String(pairs.find(([key]) => key.toLowerCase() === name)?.[1] ?? "");
 
 /** @param {string} what */
-const refusal = (what) => new Error(`Partita refused ${what}: it cannot redirect this client to the worker's account`);
+function refusal(what) {
+  const why = routing.target
+    ? "it cannot redirect this client to the worker's account"
+    : "give the client the fixture's clientConfig, or use the worker mode (partita/vitest-plugin or withPartita), which redirects every client";
+  return new Error(`Partita refused ${what}: ${why}`);
+}
 
 /**
  * Connects a socket to the target, and gives its requests the account's path.
@@ -105,10 +110,14 @@ function redirected(words, defaultPort) {
   if (!given?.headers) return undefined;
   const options = { ...(hasUrl && urlToHttpOptions(new URL(first))), ...given };
   const headers = pairsOf(options.headers);
-  const address = addressOf(options.hostname || options.host || "localhost", options.port || defaultPort);
+  const host = options.hostname || options.host || "localhost";
+  const address = addressOf(host, options.port || defaultPort);
   const target = targetOfRequest(address, options.path ?? "/", lookUp(headers));
+  const mayBeMocked = options.agent && "customAgent" in options.agent;
+  // A proxy or an open connection would bypass the hook on sockets.
+  if (!routing.target && !mayBeMocked && isRefused(host)) throw refusal(`a request to ${host}`);
   if (!target) return undefined;
-  if (options.agent && "customAgent" in options.agent) {
+  if (mayBeMocked) {
     options.agent.customAgent = agentBehindMocks(target);
     return undefined;
   }

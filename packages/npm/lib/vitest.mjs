@@ -1,4 +1,4 @@
-import { afterAll, beforeEach } from "vitest";
+import { afterAll, beforeAll, beforeEach } from "vitest";
 import { register, registerAccounts } from "./hooks.js";
 
 /**
@@ -11,7 +11,7 @@ export function usePartita(settings) {
       throw new Error("tests that share usePartita() cannot run concurrently; call useAccount() instead");
     }
   });
-  return register({ afterAll, beforeEach }, settings);
+  return register({ afterAll, beforeAll, beforeEach }, settings);
 }
 
 /**
@@ -25,6 +25,6 @@ export function useAccount(settings) {
   /** @type {import("./hooks.js").TestHook} */
   const aroundEach = (setUp, timeout) =>
     beforeEach(async ({ task, onTestFinished }) => onTestFinished(await setUp(task), timeout), timeout);
-  const find = registerAccounts({ aroundEach, afterAll }, settings);
+  const find = registerAccounts({ beforeAll, aroundEach, afterAll }, settings);
   return (context) => find(context?.task);
 }

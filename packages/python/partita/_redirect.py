@@ -11,7 +11,8 @@ import os
 import re
 import sys
 import warnings
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from contextvars import ContextVar
 from importlib.machinery import ModuleSpec
 from importlib.util import find_spec
@@ -34,6 +35,8 @@ _ARN = rb'("(?:TableName|[A-Za-z]*Arn)" ?: ?"arn:aws:dynamodb:)[a-z0-9-]+:%b:'
 _route: dict[str, str] = {}
 # The servers and accounts that clients may address, the oldest first.
 _allowed: dict[str, None] = {}
+# One entry for each running fixture that refuses AWS.
+_refusals: list[None] = []
 # They change the body of the response to the current request.
 _edits: ContextVar[Sequence[Callable[[bytes], bytes]]] = ContextVar("partita_edits", default=())
 
@@ -51,7 +54,7 @@ def _server(url: str) -> str:
 
 
 def allow_endpoint(url: str) -> None:
-    """Exempts the host and port of `url` from the worker's redirection of DynamoDB requests."""
+    """Exempts the host and port of `url` from the redirection or refusal of DynamoDB requests."""
     if urlsplit(url).scheme not in ("http", "https") or not urlsplit(url).hostname:
         raise ValueError(f"not an HTTP URL: {url!r}")
     _allow(_server(url))
@@ -91,6 +94,17 @@ def activate(endpoint: str, account: str, region: str, profiles: Sequence[str]) 
             os.environ.pop(_VARIABLE, None)
 
     return deactivate
+
+
+@contextmanager
+def refusing_aws() -> Iterator[None]:
+    """Refuses the DynamoDB requests that are about to be sent to AWS."""
+    _install_refusal()
+    _refusals.append(None)
+    try:
+        yield
+    finally:
+        _refusals.pop()
 
 
 def inherit() -> None:
@@ -203,6 +217,17 @@ def _prepare_request(original: Any, endpoint: Any, request: Any) -> Any:
     return original(endpoint, request)
 
 
+def _send(original: Any, session: Any, request: Any) -> Any:
+    if _refusals and _header(request, "X-Amz-Target").startswith("DynamoDB"):
+        host = urlsplit(request.url).hostname or ""
+        if _AWS_HOST.search(host) and _server(request.url) not in _allowed:
+            raise RuntimeError(
+                f"Partita refused a DynamoDB request to {host}: give the client the fixture's client_options, "
+                "or set partita_worker = true, which redirects every client"
+            )
+    return original(session, request)
+
+
 def _proxy_url_for(original: Any, proxies: Any, url: str) -> Any:
     # A client chooses its proxies for the URL that it was created with.
     return None if _route and _server(url) == _server(_route["endpoint"]) else original(proxies, url)
@@ -291,6 +316,13 @@ def _install() -> None:
     patch("botocore.session", "Session", "get_credentials", _credentials)
     patch("socketserver", "TCPServer", "server_activate", _listen)
     patch("subprocess", "Popen", "__init__", _start_process)
+
+
+@functools.lru_cache(maxsize=None)
+def _install_refusal() -> None:
+    # Below the redirection and moto's mocks, whose requests do not reach AWS.
+    patch("botocore.httpsession", "URLLib3Session", "send", _send)
+    patch("aiobotocore.httpsession", "AIOHTTPSession", "send", _send, required=False)
 
 
 def patch(module: str, owner: str, method: str, wrapper: Callable[..., Any], required: bool = True) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, nullcontext
 from typing import Any
 
 import pytest
@@ -16,6 +16,7 @@ import pytest
 from ._account import Account
 from ._advise import advise
 from ._child import StartError
+from ._redirect import refusing_aws
 from ._server import Partita
 from ._shared import Broker, BrokerClient, Servers
 from ._worker import Settings, WorkerAccount, worker_account
@@ -202,11 +203,14 @@ def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Ite
 @pytest.fixture(autouse=True)
 def _partita_reset(request: pytest.FixtureRequest) -> Iterator[None]:
     worker = _WORKERS.get(request.config)
+    has_database = {"partita", "partita_account"} & {*request.fixturenames}
     if worker is not None:
-        if request.node.get_closest_marker("partita") and not {"partita", "partita_account"} & {*request.fixturenames}:
+        if request.node.get_closest_marker("partita") and not has_database:
             raise pytest.UsageError("the marker partita does not apply to the worker's account; use the ini file")
         worker._states.begin_test()
-    yield
+    # Here too, because the test's other fixtures may precede its database.
+    with refusing_aws() if has_database else nullcontext():
+        yield
     if worker is not None:
         worker._states.end_test()
         worker._check_keys()
@@ -221,11 +225,12 @@ def partita_worker(pytestconfig: pytest.Config) -> WorkerAccount:
 
 
 @pytest.fixture
-def partita(_partita_process: Partita, request: pytest.FixtureRequest) -> Partita:
+def partita(_partita_process: Partita, request: pytest.FixtureRequest) -> Iterator[Partita]:
     """A restarted server for this test."""
     _partita_process.configure(**_settings(request))
     _partita_process.restart()
-    return _partita_process
+    with refusing_aws():
+        yield _partita_process
 
 
 @pytest.fixture
@@ -233,5 +238,5 @@ def partita_account(
     _partita_servers: Servers | BrokerClient, request: pytest.FixtureRequest
 ) -> Iterator[Account]:
     """A new account for this test, forked from `init`."""
-    with _partita_servers.account(_settings(request)) as account:
+    with _partita_servers.account(_settings(request)) as account, refusing_aws():
         yield account

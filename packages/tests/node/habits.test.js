@@ -76,12 +76,9 @@ for (const [name, words] of [
   });
 }
 
-test("withPartita warns of settings that it replaces", (t) => {
-  const { mock } = t.mock.method(console, "warn", () => {});
+test("withPartita refuses settings that it would replace", () => {
   withPartita({ globals: { other: true } });
-  assert.equal(mock.callCount(), 0);
-  withPartita({ globals: { partita: { advise: true } } });
-  assert.match(mock.calls[0].arguments[0], /ignores globals.partita/);
+  assert.throws(() => withPartita({ globals: { partita: { advise: true } } }), /replaces globals.partita/);
 });
 
 const partitaRun = path.join(directoryOf("partita"), "bin/partita-run.js");

@@ -1,5 +1,6 @@
 package dev.partita.junit;
 
+import dev.partita.junit.redirect.Redirection;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.net.URI;
@@ -8,7 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,7 +25,12 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * Implements {@link PartitaTest}, {@link PartitaAccount} and {@link PartitaWorker}. It uses only
  * API that JUnit 5 and 6 share.
  */
-final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
+final class PartitaExtension
+    implements BeforeAllCallback,
+        AfterAllCallback,
+        BeforeEachCallback,
+        AfterEachCallback,
+        ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(PartitaExtension.class);
   private static final ChildServer SERVER = new ChildServer(ServerCommand::create);
   private static final AccountServers ACCOUNTS = new AccountServers(ServerCommand::create);
@@ -32,7 +40,30 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
   record Session(Partita partita, List<AutoCloseable> resources) {}
 
   @Override
+  public void beforeAll(ExtensionContext context) {
+    beginRefusal(context);
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    endRefusal(context);
+  }
+
+  private static void beginRefusal(ExtensionContext context) {
+    Redirection.beginRefusal();
+    context.getStore(NAMESPACE).put(Redirection.class, true);
+  }
+
+  /** JUnit also calls the callback after one that it has skipped. */
+  private static void endRefusal(ExtensionContext context) {
+    if (context.getStore(NAMESPACE).remove(Redirection.class) != null) {
+      Redirection.endRefusal();
+    }
+  }
+
+  @Override
   public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
+    beginRefusal(context);
     // A run without a worker must learn that it gets no report.
     AdviceReport.of(context);
     context.getStore(NAMESPACE).put(Session.class, start(context));
@@ -79,6 +110,7 @@ final class PartitaExtension implements BeforeEachCallback, AfterEachCallback, P
 
   @Override
   public void afterEach(ExtensionContext context) throws Exception {
+    endRefusal(context);
     Session session = context.getStore(NAMESPACE).remove(Session.class, Session.class);
     if (session != null) {
       for (int i = session.resources().size() - 1; i >= 0; i--) {

@@ -27,6 +27,7 @@ public final class Redirection {
 
   private static final Set<Integer> OWN_PORTS = ConcurrentHashMap.newKeySet();
   private static final AtomicInteger RUNNING_CLASSES = new AtomicInteger();
+  private static final AtomicInteger REFUSALS = new AtomicInteger();
   private static final AtomicLong WRITES = new AtomicLong();
   private static final AtomicLong STATIC_WRITES = new AtomicLong();
   private static final ThreadLocal<Runnable> ENTRY = new ThreadLocal<>();
@@ -51,6 +52,15 @@ public final class Redirection {
   /** From now on, requests for AWS are refused until a worker runs. */
   public static void expectWorker() {
     isExpected = true;
+  }
+
+  /** Until {@link #endRefusal}, requests for AWS that no worker takes are refused. */
+  public static void beginRefusal() {
+    REFUSALS.incrementAndGet();
+  }
+
+  public static void endRefusal() {
+    REFUSALS.decrementAndGet();
   }
 
   /** Exempts a server that the extension has started, until {@link #forget}. */
@@ -111,7 +121,7 @@ public final class Redirection {
     return current.resolve("/account/" + ACCOUNT);
   }
 
-  /** Whether no request is redirected or refused. */
+  /** Whether no worker runs or is expected. */
   static boolean isOff() {
     return !isExpected && server == null;
   }
@@ -170,6 +180,21 @@ public final class Redirection {
     if (StackWalker.getInstance()
         .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")))) {
       STATIC_WRITES.incrementAndGet();
+    }
+  }
+
+  /** Throws if a DynamoDB request is about to be sent to AWS while that is refused. */
+  static void checkNotForAws(URI target) {
+    String host = String.valueOf(target.getHost()).toLowerCase(Locale.ROOT);
+    int defaultPort = "http".equals(target.getScheme()) ? 80 : 443;
+    if (REFUSALS.get() > 0
+        && AWS_HOST.matcher(host).matches()
+        && !isDirect(host + ":" + (target.getPort() < 0 ? defaultPort : target.getPort()))) {
+      throw new IllegalStateException(
+          "Partita refused a DynamoDB request to "
+              + host
+              + ": give the client the endpoint and key of the parameter Partita, or use"
+              + " @PartitaWorker, which redirects every client");
     }
   }
 

@@ -23,7 +23,11 @@ public final class Sdk1Hook extends RequestHandler2 {
   @Override
   public void beforeRequest(Request<?> request) {
     String operation = request.getHeaders().getOrDefault("X-Amz-Target", "");
-    if (Redirection.isOff() || !operation.startsWith("DynamoDB")) {
+    if (!operation.startsWith("DynamoDB")) {
+      return;
+    }
+    if (Redirection.isOff()) {
+      Redirection.checkNotForAws(request.getEndpoint());
       return;
     }
     Route route = redirection.route(request.getEndpoint());

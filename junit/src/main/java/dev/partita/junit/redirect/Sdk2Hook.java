@@ -152,6 +152,8 @@ public final class Sdk2Hook implements ExecutionInterceptor {
     Route route = attributes.getAttribute(ROUTE);
     if (route != null && route != Route.DIRECT) {
       Redirection.check(context.httpRequest().host(), context.httpRequest().port());
+    } else if (context.request().getClass().getName().startsWith(PACKAGE)) {
+      Redirection.checkNotForAws(context.httpRequest().getUri());
     }
   }
 

@@ -1,0 +1,3 @@
+const { testRefusal } = require("../default-client.js");
+
+testRefusal({ describe, expect, test }, require("partita/jest"));
