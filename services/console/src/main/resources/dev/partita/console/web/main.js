@@ -8,6 +8,7 @@ import { SignIn } from './screens/sign-in.js';
 import { div } from './ui/dom.js';
 import { useLoad } from './ui/hooks.js';
 import { loaded } from './ui/layout.js';
+import { deleteSavedQueries } from './ui/saved-queries.js';
 
 /** @param {{resumed: import('./api/session.js').Session | null}} properties */
 function Console({ resumed }) {
@@ -15,6 +16,7 @@ function Console({ resumed }) {
   if (session === null) return h(SignIn, { done: setSession });
   const leave = () => {
     signOut();
+    deleteSavedQueries(); // Not in signOut, which every new tab calls.
     setSession(null);
   };
   return h(Shell, { session, signOut: leave });

@@ -368,8 +368,13 @@ class ConsoleTest {
       new ItemScreens(page, "Private").withOrders();
       String stored = page.evaluate("JSON.stringify(sessionStorage)").asText();
       assertFalse(stored.contains(administrator.secretAccessKey()), stored);
+      page.go("/partiql").fill("Statement", "SELECT * FROM Private WHERE pk = 'confidential'");
+      page.click("Save query").fill("Name", "mine").submit("Save").see("Saved as mine");
+      page.click("Saved queries").see("mine").submit("Close").go("/tables/Private");
       page.click("Sign out").see("Sign in to Partita");
       assertEquals(0, page.evaluate("sessionStorage.length").asInt());
+      String kept = page.evaluate("JSON.stringify(localStorage)").asText();
+      assertFalse(kept.contains("confidential"), kept);
 
       AwsCredentials reader =
           closed.user(

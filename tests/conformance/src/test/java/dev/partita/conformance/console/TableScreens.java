@@ -73,7 +73,11 @@ final class TableScreens {
     awaitActive();
 
     page.click("Tables").see(table).inspect("tables").click(table);
-    page.click("Settings").click("Protect").click("Remove protection").click("Delete table");
+    page.click("Settings").click("Protect").see("Remove protection");
+    String disabled =
+        "[...document.querySelectorAll('button:disabled')].map(b => b.innerText) + ''";
+    assertTrue(page.evaluate(disabled).asText().contains("Empty table,Delete table"));
+    page.click("Remove protection").click("Delete table");
     page.fill("Type " + table + " to confirm", "other").inspect("delete-table");
     assertFalse(
         page.evaluate("document.querySelector('dialog .danger').matches(':enabled')").asBoolean());

@@ -30,3 +30,18 @@ export function store(area, name, value) {
     return false;
   }
 }
+
+/**
+ * Removes the entries whose names start with `prefix`.
+ *
+ * @param {'localStorage' | 'sessionStorage'} area
+ * @param {string} prefix
+ */
+export function removeAll(area, prefix) {
+  try {
+    for (const key of Object.keys(window[area]))
+      if (key.startsWith(`partita.${prefix}`)) window[area].removeItem(key);
+  } catch {
+    // A disabled storage has no entries.
+  }
+}

@@ -166,7 +166,9 @@ function Deletion({ table, update, changed }) {
         () => run(() => update({ DeletionProtectionEnabled: !isProtected })),
         { 'aria-busy': busy },
       ),
-      action('Empty table', () => open(h(EmptyTable, { table, changed, close }))),
+      action('Empty table', () => open(h(EmptyTable, { table, changed, close })), {
+        disabled: isProtected,
+      }),
       action('Delete table', () => open(confirmation), { class: 'danger', disabled: isProtected }),
     ],
     facts([['Deletion protection', badge(isProtected ? 'ENABLED' : 'DISABLED')]]),

@@ -2,7 +2,7 @@
 
 import { h } from 'preact';
 import { useState } from 'preact/hooks';
-import { store, stored } from '../api/storage.js';
+import { removeAll, store, stored } from '../api/storage.js';
 import { action, textField } from './controls.js';
 import { Dialog, FormDialog } from './dialog.js';
 import { div, span } from './dom.js';
@@ -39,6 +39,8 @@ function write(scope, queries) {
     throw new Error("The browser's storage is full or disabled.");
 }
 
+export const deleteSavedQueries = () => removeAll('localStorage', 'queries.');
+
 /** @param {string} scope @param {string} name @param {unknown} value */
 function save(scope, name, value) {
   const kept = others(scope, name);
@@ -65,7 +67,7 @@ function SaveDialog({ scope, current, done, close }) {
     { title: 'Save query', verb: exists ? 'Replace' : 'Save', submit, close },
     textField('Name', { value, set }, { required: true, maxLength: NAME_LENGTH_MAX }),
     exists && div('notice warning', 'A query with this name exists.'),
-    note('This browser keeps the query with its values, also after you sign out.'),
+    note('This browser keeps the query with its values. Signing out deletes all saved queries.'),
   );
 }
 
