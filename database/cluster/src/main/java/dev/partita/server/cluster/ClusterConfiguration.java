@@ -69,9 +69,9 @@ public record ClusterConfiguration(
     InetAddress own = new InetSocketAddress(self().host(), self().port()).getAddress();
     if (own == null || !own.isLoopbackAddress()) {
       throw new DataDirectoryException(
-          ("the data directory is empty and 'nodes' names only this node, so it would replace"
-                  + " cluster %s by an empty one. List the other nodes too. For a new cluster of one"
-                  + " node, start a single server and run 'partita cluster adopt'")
+          ("the data directory is empty and 'nodes' names only this node, so it could replace"
+                  + " cluster %s by an empty one. List the other nodes too. For a new cluster of"
+                  + " one node, start a single server and run 'partita cluster adopt'")
               .formatted(cluster),
           null);
     }
