@@ -76,7 +76,8 @@ final class ImportTarget implements LoadTarget {
     if (errors++ < LOGGED_ERRORS_MAX) {
       Pointer pointer =
           new Pointer(job.request().input().source().bucket(), origin.objectKey(), origin.index());
-      byte[] entry = RecordJson.write(new LogEntry(pointer, imports.arn(job), List.of(message)));
+      List<String> reasons = List.of(LoggedReason.of(message));
+      byte[] entry = RecordJson.write(new LogEntry(pointer, imports.arn(job), reasons));
       LOGGER.warn("Import error: {}", new String(entry, StandardCharsets.UTF_8));
     }
   }
