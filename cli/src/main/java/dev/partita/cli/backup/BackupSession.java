@@ -13,6 +13,7 @@ import dev.partita.server.admin.response.BackupResponses.VerifiedFiles;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +30,75 @@ final class BackupSession {
     T run() throws IOException;
   }
 
+  interface RegionWork {
+    void run(BackupSession region) throws IOException, InterruptedException;
+  }
+
   private final AdminClient admin;
   private final Endpoint endpoint;
   private final CommandLine command;
   private final ProgressLine progress;
   private @Nullable ApiClient api;
-  private boolean failed;
+  private final AtomicBoolean failed;
 
   BackupSession(Endpoint endpoint, CommandLine command, boolean terminal) {
+    this(
+        endpoint,
+        command,
+        new ProgressLine(command.getErr(), terminal, Clock.SYSTEM),
+        new AtomicBoolean());
+  }
+
+  private BackupSession(
+      Endpoint endpoint, CommandLine command, ProgressLine progress, AtomicBoolean failed) {
     this.endpoint = endpoint;
     this.admin = new AdminClient(endpoint);
     this.command = command;
-    this.progress = new ProgressLine(command.getErr(), terminal, Clock.SYSTEM);
+    this.progress = progress;
+    this.failed = failed;
+  }
+
+  /**
+   * The regions of a command that covers a whole server. Only {@code --region} narrows it, not the
+   * default region of the shell. If they are unknown, the command fails after its own region.
+   */
+  ServedRegions regions() throws IOException {
+    if (command.getParseResult().hasMatchedOption("--region")) {
+      return ServedRegions.UNASKED;
+    }
+    try {
+      return admin.get("served-regions", ServedRegions.class);
+    } catch (IOException refused) {
+      if (!String.valueOf(refused.getMessage()).contains("partita:ServedRegions")) {
+        throw refused;
+      }
+      fail(
+          "other regions may be left out; allow partita:ServedRegions, or add --region "
+              + endpoint.region());
+      return ServedRegions.UNASKED;
+    }
+  }
+
+  /** Runs {@code work} in each region. A failure in one does not stop the others. */
+  void forEach(ServedRegions served, RegionWork work) throws IOException, InterruptedException {
+    if (!served.areSeveral()) {
+      work.run(this);
+      return;
+    }
+    for (String region : served.regions()) {
+      note("region: " + region);
+      Endpoint there =
+          new Endpoint(endpoint.address(), region, endpoint.credentials(), endpoint.trust());
+      try {
+        work.run(new BackupSession(there, command, progress, failed));
+      } catch (IOException failure) {
+        fail("region " + region + ": " + failure.getMessage());
+      }
+    }
+  }
+
+  String region() {
+    return endpoint.region();
   }
 
   AdminClient admin() {
@@ -113,11 +171,11 @@ final class BackupSession {
 
   /** Reports a failure. The command continues, and exits with 1. */
   void fail(String message) {
-    failed = true;
+    failed.set(true);
     note("partita backup: " + message);
   }
 
   int exitCode() {
-    return failed ? 1 : 0;
+    return failed.get() ? 1 : 0;
   }
 }

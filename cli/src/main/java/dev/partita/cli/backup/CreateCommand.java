@@ -26,7 +26,9 @@ final class CreateCommand extends BackupSubcommand {
   @Parameters(paramLabel = "TABLE")
   List<String> tables = new ArrayList<>();
 
-  @Option(names = "--all", description = "Backs up every table.")
+  @Option(
+      names = "--all",
+      description = "Backs up every table, in every region unless --region names one.")
   boolean all;
 
   @Option(names = "--name", paramLabel = "NAME", description = "Default: the table's name.")
@@ -41,6 +43,17 @@ final class CreateCommand extends BackupSubcommand {
     if (all != tables.isEmpty()) {
       throw wrongOptions("give either table names or --all");
     }
+    ServedRegions served = all ? session.regions() : ServedRegions.UNASKED;
+    session.forEach(served, this::backUp);
+    if (!served.linkedRegions().isEmpty()) {
+      session.fail(
+          ("left out: the linked regions %s, which have servers of their own. Run the command at"
+                  + " each server with its --region, here %s")
+              .formatted(String.join(", ", served.linkedRegions()), served.regions().getFirst()));
+    }
+  }
+
+  private void backUp(BackupSession session) throws IOException, InterruptedException {
     // Looks for the files of no backup, which fails at once if the store is unusable.
     var _ = session.admin().get("backup/progress?Id=" + UNUSED_ID);
     List<String> arns = new ArrayList<>();

@@ -33,7 +33,10 @@ final class PruneCommand extends BackupSubcommand {
   @Parameters(paramLabel = "TABLE")
   List<String> tables = new ArrayList<>();
 
-  @Option(names = "--all", description = "Prunes every table, including deleted ones.")
+  @Option(
+      names = "--all",
+      description =
+          "Prunes every table, including deleted ones, in every region unless --region names one.")
   boolean all;
 
   @Option(names = "--keep-last", paramLabel = "N", description = "Keeps the N newest backups.")
@@ -87,6 +90,12 @@ final class PruneCommand extends BackupSubcommand {
       throw wrongOptions("give either table names or --all");
     }
     RetentionPolicy policy = policy();
+    session.forEach(
+        all ? session.regions() : ServedRegions.UNASKED, region -> prune(region, policy));
+  }
+
+  private void prune(BackupSession session, RetentionPolicy policy)
+      throws IOException, InterruptedException {
     List<Check> checks = check(session);
     // Whichever clock is wrong, the earliest one keeps more.
     Instant now = Instant.ofEpochMilli(Clock.SYSTEM.wallMillis());

@@ -15,7 +15,11 @@ final class ResetKeyCommand extends BackupSubcommand {
   }
 
   @Override
-  void run(BackupSession session) throws IOException {
+  void run(BackupSession session) throws IOException, InterruptedException {
+    session.forEach(session.regions(), ResetKeyCommand::reset);
+  }
+
+  private static void reset(BackupSession session) throws IOException {
     session.admin().post("backup/reset-key", Map.of());
     session.print("new archives use archive-key-file, and are not encrypted if it is unset");
   }

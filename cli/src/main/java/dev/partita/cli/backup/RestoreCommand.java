@@ -2,6 +2,7 @@ package dev.partita.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.partita.base.Omissions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
 import dev.partita.server.admin.response.BackupResponses.Database;
@@ -37,7 +38,8 @@ final class RestoreCommand extends BackupSubcommand {
 
   @Option(
       names = "--all",
-      description = "Restores a lost database: its tables, identities, alarms and auto scaling.")
+      description =
+          "Restores a lost database: its tables with their time to live, identities, alarms and auto scaling, in every region unless --region or --database names one.")
   boolean all;
 
   @Option(
@@ -49,7 +51,7 @@ final class RestoreCommand extends BackupSubcommand {
   @Nullable String database;
 
   @Option(
-      names = "--accept-omissions",
+      names = Omissions.OPTION,
       description = "With --all: exits with 0 although something is named as left out.")
   boolean acceptsOmissions;
 
@@ -85,11 +87,45 @@ final class RestoreCommand extends BackupSubcommand {
     if (!all && (database != null || acceptsOmissions || tablesOnly)) {
       throw wrongOptions("--database, --tables-only and --accept-omissions need --all");
     }
+    ServedRegions served = all && database == null ? session.regions() : ServedRegions.UNASKED;
+    List<Database> stored = served.regions().isEmpty() ? List.of() : session.list().databases();
+    List<String> leftOut = new ArrayList<>();
+    session.forEach(
+        served,
+        region -> {
+          if (served.areSeveral() && stored.stream().noneMatch(each -> isLost(each, region))) {
+            leftOut.add("region " + region.region() + ", of which the object store has no archive");
+          } else {
+            Database source = restoreRegion(region, leftOut);
+            leftOut.addAll(source == null ? List.of() : unserved(source, stored, served));
+          }
+        });
+    new Omissions(acceptsOmissions).check(leftOut.stream().distinct().toList(), session::note);
+  }
+
+  private static boolean isLost(Database database, BackupSession region) {
+    return !database.isOwn()
+        && (database.region().equals(region.region()) || database.region().isEmpty());
+  }
+
+  /** The other regions that the lost server had, and this one has not. */
+  private static List<String> unserved(Database lost, List<Database> stored, ServedRegions served) {
+    return stored.stream()
+        .filter(each -> !lost.server().isEmpty() && each.server().equals(lost.server()))
+        .map(Database::region)
+        .filter(name -> !served.regions().contains(name) && !served.linkedRegions().contains(name))
+        .map(name -> "region " + name + " of the lost server. Add it to this server's --regions")
+        .toList();
+  }
+
+  /** Returns the database that was restored; null for a single archive or a refusal. */
+  private @Nullable Database restoreRegion(BackupSession session, List<String> leftOut)
+      throws IOException, InterruptedException {
     Plan plan = session.admin().get("backup/plan" + query(session), Plan.class);
     plan.problems().forEach(session::fail);
     if (plan.databases() != null) {
       session.print(DatabaseTable.of(plan.databases()));
-      return;
+      return null;
     }
     Database source = plan.database();
     if (source != null) {
@@ -98,7 +134,7 @@ final class RestoreCommand extends BackupSubcommand {
     }
     restoreTables(session, plan);
     Objects.requireNonNullElse(plan.notes(), List.<String>of()).forEach(session::note);
-    List<String> leftOut = new ArrayList<>(Objects.requireNonNullElse(plan.leftOut(), List.of()));
+    leftOut.addAll(Objects.requireNonNullElse(plan.leftOut(), List.of()));
     String lost = source == null ? "" : source.id();
     if (!tablesOnly && Objects.equals(plan.hasIdentities(), true)) {
       leftOut.addAll(restore(session, "users, roles and policies", "iam/restore", lost));
@@ -107,10 +143,7 @@ final class RestoreCommand extends BackupSubcommand {
       leftOut.addAll(
           restore(session, "alarms and auto scaling", "backup/restore-monitoring", lost));
     }
-    leftOut.forEach(each -> session.note("left out: " + each));
-    if (!leftOut.isEmpty() && !acceptsOmissions) {
-      session.fail("the above is left out; add --accept-omissions if that is expected");
-    }
+    return source;
   }
 
   /** Returns what is left out. A failure does not stop the other parts. */

@@ -20,7 +20,11 @@ final class RotateKeyCommand extends BackupSubcommand {
   }
 
   @Override
-  void run(BackupSession session) throws IOException {
+  void run(BackupSession session) throws IOException, InterruptedException {
+    session.forEach(session.regions(), this::rotate);
+  }
+
+  private void rotate(BackupSession session) throws IOException {
     KeyRotation done =
         session.admin().post("backup/rotate-key", Map.of("Key", keyId), KeyRotation.class);
     done.notes().forEach(session::note);

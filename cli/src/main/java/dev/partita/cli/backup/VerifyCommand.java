@@ -5,8 +5,10 @@ import dev.partita.server.admin.response.BackupResponses.Archive;
 import dev.partita.server.admin.response.BackupResponses.Listing;
 import dev.partita.server.admin.response.BackupResponses.StoredArchive;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,16 +32,22 @@ final class VerifyCommand extends BackupSubcommand {
   @Override
   void run(BackupSession session) throws IOException, InterruptedException {
     Listing stored = session.list();
+    Set<String> problems = new LinkedHashSet<>(stored.problems());
+    ServedRegions served = id == null ? session.regions() : ServedRegions.UNASKED;
+    if (served.areSeveral()) {
+      // The regions share the store, but only its own region misses an archive.
+      session.forEach(served, region -> problems.addAll(region.list().problems()));
+    }
     List<Archive> archives =
         stored.archives().stream()
             .map(StoredArchive::archive)
             .filter(each -> id == null || id.equals(each.id()) || id.equals(each.backupArn()))
             .toList();
     if (id == null || archives.isEmpty()) {
-      stored.problems().forEach(session::fail);
+      problems.forEach(session::fail);
     }
     if (archives.isEmpty()) {
-      String state = session.exitCode() == 0 ? "" : "readable ";
+      String state = problems.isEmpty() ? "" : "readable ";
       session.fail("the object store has no " + state + "archive" + (id == null ? "s" : " " + id));
     }
     long total = archives.stream().mapToLong(Archive::bytes).sum();

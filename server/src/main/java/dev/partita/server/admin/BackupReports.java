@@ -180,11 +180,17 @@ final class BackupReports {
     if (archive == null || !isUsable(archive)) {
       throw AdminException.badRequest("archive " + id + " is incomplete");
     }
-    return Plan.of(
-        step(archive, time == null ? archive.time() : groupTime(archive, time)),
-        RestoredSettings.leftOut(archive.table()).stream()
-            .map(each -> "left out: " + each)
-            .toList());
+    List<String> notes = new ArrayList<>();
+    RestoredSettings.leftOut(archive.table()).forEach(each -> notes.add("left out: " + each));
+    String expiry = archive.table().timeToLive();
+    if (expiry != null) {
+      notes.add(
+          ("time to live is off in the restored table, as on AWS. %s had it on the attribute %s;"
+                  + " once it is enabled again, expired items are deleted")
+              .formatted(archive.table().name(), expiry));
+    }
+    long restored = time == null ? archive.time() : groupTime(archive, time);
+    return Plan.of(step(archive, ArchiveArn.of(archive, restored)), notes);
   }
 
   /** The restores of a disaster recovery. A refusal has no steps, and lists the databases. */
@@ -221,8 +227,7 @@ final class BackupReports {
       if (each.archive().isDoubtful(groupClockMillis())) {
         problems.add(doubt(each.archive()));
       } else {
-        steps.add(
-            step(each.archive(), Objects.requireNonNull(ArchiveArn.parse(each.arn())).time()));
+        steps.add(step(each.archive(), each.arn()));
       }
     }
     return new Plan(
@@ -280,9 +285,10 @@ final class BackupReports {
     return Math.clamp(HybridLogicalClock.endOf(real), from, archive.time());
   }
 
-  private Step step(Manifest archive, long time) {
+  private Step step(Manifest archive, String arn) {
+    long time = Objects.requireNonNull(ArchiveArn.parse(arn)).time();
     return new Step(
-        ArchiveArn.of(archive, time),
+        arn,
         asOf(archive, time),
         archive.id(),
         archive.table().itemCount(),

@@ -109,7 +109,9 @@ public final class DisasterPlan {
     }
     archives.addAll(candidates);
     boolean usesRecord = !current.isEmpty() && !Databases.isLive(newest);
-    leftOut.addAll(RestoredSettings.leftOut(last != null && usesRecord ? last : newest.table()));
+    ArchivedTable settings = last != null && usesRecord ? last : newest.table();
+    leftOut.addAll(RestoredSettings.leftOut(settings));
+    checkTimeToLive(newest.table(), settings);
     if (Databases.isLive(newest)) {
       endMillis.put(name, endMillis(newest));
     } else if (current.stream().noneMatch(Databases::isLive)) {
@@ -120,6 +122,19 @@ public final class DisasterPlan {
         && found.stream().anyMatch(Databases::isLive)) {
       leftOut.add(
           name + ": point-in-time recovery, which had not finished its first copy. Enable it");
+    }
+  }
+
+  private void checkTimeToLive(ArchivedTable restored, ArchivedTable last) {
+    if (RestoredSettings.timeToLive(restored, last) != null) {
+      return;
+    }
+    if (last.timeToLive() != null) {
+      leftOut.add(
+          "%s: time to live on %s, which was enabled after the restored time. Call UpdateTimeToLive"
+              .formatted(last.name(), last.timeToLive()));
+    } else if (restored.timeToLive() != null) {
+      notes.add(last.name() + ": time to live was disabled after the restored time, and stays off");
     }
   }
 

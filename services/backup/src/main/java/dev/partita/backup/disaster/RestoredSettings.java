@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Gives a restored table its {@link TableDetails}. */
@@ -129,6 +130,14 @@ public final class RestoredSettings {
     return document == null
         ? null
         : new ResourcePolicy(PolicyArns.move(document, fromArn, toArn), revision);
+  }
+
+  /**
+   * The time to live attribute after a disaster recovery: that of the restored time, unless it was
+   * disabled afterwards. Null for none.
+   */
+  public static @Nullable String timeToLive(ArchivedTable restored, ArchivedTable last) {
+    return Objects.equals(restored.timeToLive(), last.timeToLive()) ? restored.timeToLive() : null;
   }
 
   /** What a restore of this table does not bring back, each with what to do. */

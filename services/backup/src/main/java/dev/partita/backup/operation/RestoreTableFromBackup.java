@@ -133,7 +133,9 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
                 request.overrides.apply(definition, /* allSettings= */ true), table),
             new RestoreJob.Extras(
                 stream == null ? null : stream.streamViewType(),
-                table.timeToLive(),
+                arn.isDisasterRecovery()
+                    ? RestoredSettings.timeToLive(archive.table(), table)
+                    : null,
                 isSuccessor
                     ? service.databases().lastRecoveryDays(archive)
                     : archive.recoveryDays(),

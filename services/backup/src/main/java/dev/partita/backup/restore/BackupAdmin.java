@@ -116,7 +116,8 @@ public final class BackupAdmin {
           long shared = Math.clamp(common, archive.timeline().earliest(), archive.time());
           long time = live.contains(archive) && isDated(archive, shared) ? shared : archive.time();
           long now = service.engine().clock().wallMillis();
-          return new Step(archive, ArchiveArn.of(archive, time), archive.asOfMillis(time, now));
+          return new Step(
+              archive, ArchiveArn.ofDisasterRecovery(archive, time), archive.asOfMillis(time, now));
         })
         .toList();
   }

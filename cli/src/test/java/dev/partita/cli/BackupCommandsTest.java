@@ -1,0 +1,166 @@
+package dev.partita.cli;
+
+import static dev.partita.cli.BackupServer.EU;
+import static dev.partita.cli.BackupServer.US;
+import static dev.partita.cli.BackupServer.assertContains;
+import static dev.partita.cli.BackupServer.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.partita.backup.encryption.KeyFile;
+import dev.partita.server.BackupSettings;
+import dev.partita.server.NodeConfiguration;
+import dev.partita.server.setting.Settings;
+import dev.partita.storage.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the backup commands cover, and which settings their restores bring back. */
+class BackupCommandsTest {
+  @TempDir Path store;
+
+  private NodeConfiguration.Builder configuration() {
+    return NodeConfiguration.builder()
+        .dataDirectory(null)
+        .backup(new BackupSettings(store.toString(), "archive", "", 1 << 30));
+  }
+
+  private BackupServer start(String... regions) throws IOException {
+    return new BackupServer(configuration(), regions);
+  }
+
+  private static void enableExpiry(BackupServer server, String table) throws IOException {
+    server.call(
+        US,
+        "UpdateTimeToLive",
+        "{'TableName':'%s','TimeToLiveSpecification':{'Enabled':true,'AttributeName':'e'}}",
+        table);
+  }
+
+  private static String expiry(BackupServer server, String table) throws IOException {
+    return server
+        .call(US, "DescribeTimeToLive", "{'TableName':'%s'}", table)
+        .get("TimeToLiveDescription")
+        .get("AttributeName")
+        .text();
+  }
+
+  private static int backups(BackupServer server, String region) throws IOException {
+    return server.call(region, "ListBackups", "{}").get("BackupSummaries").elements().size();
+  }
+
+  private static String lastLine(String output) {
+    return output.lines().toList().getLast();
+  }
+
+  @Test
+  void aRestoreByIdLeavesTimeToLiveOffAndSaysSo() throws Exception {
+    String backup;
+    try (BackupServer server = start()) {
+      server.create(US, "orders");
+      enableExpiry(server, "orders");
+      backup = lastLine(server.backup(0, "create orders"));
+      server.enableRecovery(US, "orders");
+      await(() -> server.backup(0, "list").matches("(?s).*RECOVERY +AVAILABLE.*"));
+      String archive = server.backup(0, "list").replaceFirst("(?s).*\n(\\S+) +orders +REC.*", "$1");
+      String output = server.backup(0, "restore --to rescued " + archive);
+      assertEquals("", expiry(server, "rescued"));
+      assertContains(output, "time to live is off", "attribute e");
+    }
+    try (BackupServer rebuilt = start()) {
+      assertContains(rebuilt.backup(0, "restore " + backup), "time to live is off");
+      assertEquals("", expiry(rebuilt, "orders"));
+    }
+  }
+
+  @Test
+  void disasterRecoveryBringsBackOnlyTheTimeToLiveOfTheRestoredTime() throws Exception {
+    try (BackupServer lost = start()) {
+      for (String table : List.of("before", "after", "last")) {
+        lost.create(US, table);
+      }
+      enableExpiry(lost, "before");
+      lost.backup(0, "create before after");
+      enableExpiry(lost, "after");
+      // A backup also stores the present settings of all tables.
+      lost.backup(0, "create last");
+    }
+    try (BackupServer rebuilt = start()) {
+      assertContains(rebuilt.backup(1, "restore --all"), "left out: after: time to live on e");
+      assertEquals("e", expiry(rebuilt, "before"));
+      assertEquals("", expiry(rebuilt, "after"));
+      rebuilt.backup(0, "restore --all --accept-omissions");
+    }
+  }
+
+  @Test
+  void createAndPruneCoverEveryRegionUnlessOneIsNamed() throws Exception {
+    try (BackupServer server = start(US, EU)) {
+      server.create(US, "orders");
+      server.create(EU, "stock");
+      server.backup(0, "create --all");
+      assertEquals(List.of(1, 1), List.of(backups(server, US), backups(server, EU)));
+      server.backup(0, "create --all --region " + EU);
+      assertEquals(List.of(1, 2), List.of(backups(server, US), backups(server, EU)));
+      server.backup(0, "prune --all --keep-last 1");
+      assertEquals(List.of(1, 1), List.of(backups(server, US), backups(server, EU)));
+    }
+  }
+
+  @Test
+  void verifyFindsAMissingArchiveOfAnyRegion() throws Exception {
+    try (BackupServer server = start(US, EU)) {
+      server.create(US, "orders");
+      server.create(EU, "stock");
+      server.backup(0, "create orders");
+      String id = lastLine(server.backup(0, "create stock --region " + EU)).replaceAll(".*/", "");
+      // The archiver writes the manifest once more after the backup is complete.
+      await(() -> {
+        Directories.deleteTree(store.resolve("archive/manifests/" + id));
+        return server.failureOf("verify").contains("of table stock is missing");
+      });
+    }
+  }
+
+  @Test
+  void disasterRecoveryRestoresEveryRegionOrNamesIt() throws Exception {
+    try (BackupServer lost = start(US, EU)) {
+      lost.create(US, "orders");
+      lost.create(EU, "stock");
+      lost.backup(0, "create orders");
+      lost.backup(0, "create stock --region " + EU);
+    }
+    try (BackupServer single = start()) {
+      assertContains(single.backup(1, "restore --all --dry-run"), "left out: region " + EU);
+      single.backup(0, "restore --all --dry-run --region " + US);
+    }
+    try (BackupServer rebuilt = start(US, EU, "ap-south-1")) {
+      assertContains(rebuilt.backup(1, "restore --all"), "left out: region ap-south-1");
+      assertEquals(List.of("orders"), rebuilt.tables(US));
+      assertEquals(List.of("stock"), rebuilt.tables(EU));
+      rebuilt.backup(0, "restore --all --accept-omissions");
+    }
+  }
+
+  @Test
+  void keysChangeInEveryRegion(@TempDir Path keys) throws Exception {
+    Path file = keys.resolve("key");
+    String old = KeyFile.create(file);
+    try (BackupServer server =
+        new BackupServer(
+            configuration().set(Settings.ARCHIVE_KEY_FILE, Optional.of(file)), US, EU)) {
+      server.create(US, "orders");
+      server.create(EU, "stock");
+      server.backup(0, "create orders");
+      server.backup(0, "create stock --region " + EU);
+      server.backup(0, "rotate-key " + KeyFile.add(file));
+      try (var wrapped = Files.walk(store.resolve("archive/keys"))) {
+        assertEquals(List.of(), wrapped.filter(path -> path.endsWith(old)).toList());
+      }
+    }
+  }
+}
