@@ -1,6 +1,7 @@
 package dev.partita.server;
 
 import dev.partita.access.identity.Setup;
+import dev.partita.backup.archive.ArchiveRecord;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.engine.group.ChangeListener;
@@ -8,24 +9,30 @@ import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.salvage.Salvage;
 import dev.partita.engine.salvage.SalvageReport;
+import dev.partita.engine.system.SystemTable;
 import dev.partita.server.access.AccessFiles;
 import dev.partita.server.admin.AdminJson;
+import dev.partita.server.region.RegionSettings;
+import dev.partita.storage.ChecksummedFile;
 import dev.partita.storage.DataDirectory;
 import dev.partita.storage.DataDirectoryException;
+import dev.partita.storage.Directories;
 import dev.partita.storage.Durability;
 import dev.partita.storage.SalvagedStore;
+import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code partita admin salvage}: copies everything readable from a damaged data
@@ -38,6 +45,8 @@ public final class DirectorySalvage {
 
   private static final String UNFINISHED = ".unfinished";
   private static final String COPIES = ".stores";
+  private static final String REGIONS = "regions";
+  private static final List<String> IDENTITIES = List.of("user/", "role/", "policy/", "token/");
 
   private DirectorySalvage() {}
 
@@ -45,25 +54,24 @@ public final class DirectorySalvage {
    * The outcome of a salvage.
    *
    * @param report as JSON
-   * @param missingGroups the replication groups of which no directory had a replica
+   * @param leftOut what the new directory lacks
    */
-  public record Result(String report, List<Integer> missingGroups) {}
+  public record Result(String report, List<String> leftOut) {}
+
+  /** The members of a region's report, which has {@code leftOut} too. */
+  private record Region(Map<String, Object> report, List<String> leftOut) {}
 
   /**
-   * Copies the readable data of {@code damaged} to {@code target}. No server may use {@code
-   * damaged}; {@code target} must be empty or not exist.
+   * Copies the readable data of {@code damaged}, with its other regions and its default object
+   * store, to {@code target}. No server may use {@code damaged}; {@code target} must be empty or
+   * not exist.
    *
+   * @param damaged one directory, or those of several nodes of a cluster: each group is taken from
+   *     its best replica
    * @param progress receives a line from time to time
-   * @return the report, as JSON
    * @throws dev.partita.storage.StorageException if one of the directories cannot be used; the
    *     message is one line for the operator
    */
-  public static String run(Path damaged, Path target, Consumer<String> progress)
-      throws IOException {
-    return run(List.of(damaged), target, progress).report();
-  }
-
-  /** As above, from several nodes of one cluster: each group is taken from its best replica. */
   public static Result run(List<Path> damaged, Path target, Consumer<String> progress)
       throws IOException {
     Path name = target.toAbsolutePath().normalize();
@@ -72,27 +80,118 @@ public final class DirectorySalvage {
     checkIsFree(unfinished, "is left from an interrupted salvage: remove it first");
     Path copies = name.resolveSibling(name.getFileName() + COPIES);
     checkIsFree(copies, "is left from an interrupted salvage: remove it first");
-    try (SalvageSources sources = new SalvageSources(copies)) {
-      for (Path directory :
-          damaged.stream().map(path -> path.toAbsolutePath().normalize()).distinct().toList()) {
-        sources.add(directory);
+    List<Path> homes =
+        damaged.stream().map(path -> path.toAbsolutePath().normalize()).distinct().toList();
+    SalvagedObjects objects = new SalvagedObjects(unfinished, progress);
+    try (SalvageSources sources = new SalvageSources(copies.resolve("home"))) {
+      Region home = salvage(homes, sources, unfinished, objects, progress);
+      Map<String, Object> others = new TreeMap<>();
+      for (Map.Entry<String, List<Path>> other : otherRegions(homes).entrySet()) {
+        String region = other.getKey();
+        progress.accept("salvaging region " + region);
+        Path directory = unfinished.resolve(REGIONS).resolve(region);
+        try (SalvageSources ofRegion = new SalvageSources(copies.resolve(REGIONS))) {
+          Region saved = salvage(other.getValue(), ofRegion, directory, objects, progress);
+          others.put(region, saved.report);
+          saved.leftOut.forEach(each -> home.leftOut.add("region " + region + ": " + each));
+        } catch (IOException | StorageException failed) {
+          Directories.deleteTree(directory);
+          home.leftOut.add("region " + region + ": all of it: " + failed.getMessage());
+        }
       }
-      Map<Integer, SalvageSources.Replica> replicas = sources.best();
-      Map<Integer, SalvagedStore> stores = new TreeMap<>();
-      replicas.forEach((group, replica) -> stores.put(group, replica.store()));
-      Salvage salvage = new Salvage(stores, Clock.SYSTEM.wallMillis(), progress);
-      Map<Integer, String> missing = missingGroups(salvage, replicas);
-      SalvageReport restored = restore(salvage, unfinished);
-      SalvagedStore metadata = stores.get(0);
-      byte[] setup =
-          metadata == null ? null : SalvageSources.read(metadata, AccessRecords.key(Setup.NAME));
-      String access = AccessFiles.salvage(damaged, setup, unfinished);
-      AccountFile.salvage(damaged, unfinished);
-      String report = json(restored, replicas, missing, access);
-      Files.writeString(unfinished.resolve(REPORT_FILE), report);
+      if (!others.isEmpty()) {
+        home.report.put("Regions", others);
+      }
+      byte[] report = AdminJson.write(home.report);
+      ChecksummedFile.replace(unfinished.resolve(REPORT_FILE), report);
       DataDirectory.rename(unfinished, name);
-      return new Result(report, List.copyOf(missing.keySet()));
+      return new Result(new String(report, StandardCharsets.UTF_8), home.leftOut);
+    } finally {
+      Files.deleteIfExists(copies);
     }
+  }
+
+  /** The directories of the other regions, by name. */
+  private static Map<String, List<Path>> otherRegions(List<Path> homes) throws IOException {
+    Map<String, List<Path>> regions = new TreeMap<>();
+    for (Path home : homes) {
+      Path parent = home.resolve(REGIONS);
+      for (String name :
+          Files.isDirectory(parent) ? Directories.names(parent) : List.<String>of()) {
+        if (RegionSettings.isName(name)) {
+          regions.computeIfAbsent(name, _ -> new ArrayList<>()).add(parent.resolve(name));
+        }
+      }
+    }
+    return regions;
+  }
+
+  private static Region salvage(
+      List<Path> damaged,
+      SalvageSources sources,
+      Path target,
+      SalvagedObjects objects,
+      Consumer<String> progress)
+      throws IOException {
+    for (Path directory : damaged) {
+      sources.add(directory);
+    }
+    Map<Integer, SalvageSources.Replica> replicas = sources.best();
+    Map<Integer, SalvagedStore> stores = new TreeMap<>();
+    replicas.forEach((group, replica) -> stores.put(group, replica.store()));
+    Salvage salvage = new Salvage(stores, Clock.SYSTEM.wallMillis(), progress);
+    Collection<SystemTable.Kept> archives = salvage.collect(ArchiveRecord.KIND);
+    Map<Integer, String> missing = missingGroups(salvage, replicas);
+    SalvageReport restored = restore(salvage, target);
+    AccountFile.salvage(damaged, target);
+    SalvageSources.Replica metadata = replicas.get(0);
+    // Where files differ, those beside the most recent metadata match it best.
+    List<Path> ordered =
+        Stream.concat(Stream.ofNullable(metadata).map(each -> each.directory()), damaged.stream())
+            .distinct()
+            .toList();
+    List<String> remarks = new ArrayList<>(restored.remarks());
+    remarks.addAll(missing.values());
+    byte[] setup =
+        metadata == null
+            ? null
+            : SalvageSources.read(metadata.store(), AccessRecords.key(Setup.NAME));
+    String access = AccessFiles.salvage(damaged, setup, target);
+    if (access != null && objects.isHome(target)) {
+      remarks.add(access);
+    } else if (IDENTITIES.stream().anyMatch(salvage::hasAccessRecord)) {
+      remarks.add("users, roles, keys and identity policies are not salvaged");
+    }
+    replicas.values().forEach(replica -> remarks.addAll(replica.remarks()));
+    List<String> leftOut = new ArrayList<>(lostItems(restored, missing.keySet()));
+    leftOut.addAll(remarks);
+    if (objects.isHome(target)) {
+      leftOut.addAll(objects.copyFrom(ordered));
+    }
+    leftOut.addAll(objects.check(archives, remarks::add));
+    return new Region(json(restored, replicas, missing, remarks, leftOut), leftOut);
+  }
+
+  private static List<String> lostItems(SalvageReport report, Set<Integer> missingGroups) {
+    List<String> lost = new ArrayList<>();
+    if (!missingGroups.isEmpty()) {
+      lost.add(
+          "replication groups %s are missing. Repeat with --data for every surviving node and a new --to"
+              .formatted(missingGroups));
+    }
+    if (report.lostRangeCount() > 0) {
+      lost.add(
+          "the items in unreadable parts of data files: "
+              + report.lostRangeCount()
+              + " LostRanges");
+    }
+    if (report.damagedItemCount() > 0) {
+      lost.add("damaged items: " + report.damagedItemCount());
+    }
+    if (report.lostWrites() > 0) {
+      lost.add("writes in damaged parts of the log: at least " + report.lostWrites());
+    }
+    return lost;
   }
 
   /** A remark for each group that has no replica, or only an empty one although it had data. */
@@ -144,27 +243,22 @@ public final class DirectorySalvage {
     }
   }
 
-  private static String json(
+  private static Map<String, Object> json(
       SalvageReport report,
       Map<Integer, SalvageSources.Replica> replicas,
       Map<Integer, String> missing,
-      @Nullable String accessRemark) {
-    List<String> remarks = new ArrayList<>(missing.values());
-    if (accessRemark != null) {
-      remarks.add(accessRemark);
-    }
+      List<String> remarks,
+      List<String> leftOut) {
     List<Map<String, Object>> sources = new ArrayList<>();
-    replicas.forEach((group, replica) -> {
-      remarks.addAll(replica.remarks());
-      sources.add(
-          map(
-              "Group",
-              group,
-              "Directory",
-              replica.directory().toString(),
-              "Entry",
-              replica.position().batchNumber()));
-    });
+    replicas.forEach((group, replica) ->
+        sources.add(
+            map(
+                "Group",
+                group,
+                "Directory",
+                replica.directory().toString(),
+                "Entry",
+                replica.position().batchNumber())));
     Map<String, Object> json = new LinkedHashMap<>();
     json.put(
         "Tables",
@@ -183,8 +277,9 @@ public final class DirectorySalvage {
     json.put("DamagedItemCount", report.damagedItemCount());
     json.put("DamagedItems", report.damagedItems());
     json.put("LostWrites", report.lostWrites());
-    json.put("Remarks", Stream.concat(report.remarks().stream(), remarks.stream()).toList());
-    return new String(AdminJson.write(json), StandardCharsets.UTF_8);
+    json.put("Remarks", remarks);
+    json.put("LeftOut", leftOut);
+    return json;
   }
 
   private static Map<String, Object> map(Object... namesAndValues) {

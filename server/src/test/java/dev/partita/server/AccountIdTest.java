@@ -9,6 +9,7 @@ import dev.partita.storage.DataDirectoryException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +42,8 @@ class AccountIdTest {
       assertTrue(node.call(200, "CreateTable", TABLE).contains(arn));
     }
     assertRefused("data", Arn.DEFAULT_ACCOUNT, "use --account-id " + ACCOUNT);
-    DirectorySalvage.run(directory.resolve("data"), directory.resolve("salvaged"), _ -> {});
+    DirectorySalvage.run(
+        List.of(directory.resolve("data")), directory.resolve("salvaged"), _ -> {});
     assertRefused("salvaged", Arn.DEFAULT_ACCOUNT, "use --account-id " + ACCOUNT);
     try (LocalNode node = start("salvaged", ACCOUNT)) {
       assertTrue(node.call(200, "DescribeTable", "{'TableName':'orders'}").contains(arn));

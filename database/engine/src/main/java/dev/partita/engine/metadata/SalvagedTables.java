@@ -15,13 +15,13 @@ import dev.partita.engine.membership.Membership;
 import dev.partita.engine.membership.MembershipRecords;
 import dev.partita.model.api.IndexStatus;
 import dev.partita.model.api.TableStatus;
-import dev.partita.model.api.TimeToLiveStatus;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.WriteSetVisitor;
 import dev.partita.storage.format.FieldReader;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,6 +75,13 @@ public final class SalvagedTables implements WriteSetVisitor {
    */
   public static byte[] secretKey() {
     return TableCatalog.SECRET_KEY.clone();
+  }
+
+  /** Whether the key of a record begins with {@code prefix}. */
+  public boolean hasRecord(byte[] prefix) {
+    return records.keySet().stream()
+        .map(key -> Arrays.copyOf(key.array(), prefix.length))
+        .anyMatch(start -> Arrays.equals(start, prefix));
   }
 
   /** The names of the user tables that have items in a data group. */
@@ -140,6 +147,9 @@ public final class SalvagedTables implements WriteSetVisitor {
     }
     if (table.status() == TableStatus.DELETING || table.derived().isFilling()) {
       withoutItems.add(table.tableId());
+      if (table.status() != TableStatus.DELETING) {
+        remarks.add("table " + table.name() + " was still being restored or imported; repeat that");
+      }
     } else {
       // Salvaged items get new versions, so a replica has to join its global table again.
       ReplicationRecord replication = table.derived().replication();
@@ -261,7 +271,6 @@ public final class SalvagedTables implements WriteSetVisitor {
 
   private void addNameless(PartitionDescriptor example, long now) {
     PartitionSchema schema = example.schema();
-    String attribute = schema.timeToLiveAttribute();
     if (schema.key() == null) {
       return;
     }
@@ -281,13 +290,11 @@ public final class SalvagedTables implements WriteSetVisitor {
             new DerivedData(
                 schema.localIndexes().stream().<Index>map(LocalIndex::new).toList(),
                 List.of(),
-                attribute == null
-                    ? null
-                    : new TimeToLive(attribute, TimeToLiveStatus.ENABLED, now)));
+                /* timeToLive= */ null));
     add(table);
     remarks.add(
-        "the name of a table is lost, with its tags, settings, global indexes and stream: it is now"
-            + " "
+        "the name of a table is lost, with its tags, settings, policy, time to live, global indexes"
+            + " and stream: it is now "
             + table.name());
   }
 
@@ -375,7 +382,13 @@ public final class SalvagedTables implements WriteSetVisitor {
     if (enabled == null) {
       return List.of();
     }
-    remarks.add("the stream of table " + table.name() + " begins anew, with another ARN");
+    remarks.add(
+        "the stream of table %s begins anew, with another ARN and without its records%s"
+            .formatted(
+                table.name(),
+                enabled.policy() == null && enabled.tags().isEmpty()
+                    ? ""
+                    : ", resource policy and tags"));
     return List.of(
         new StreamDescriptor(
             catalog.ids().takeStream(),

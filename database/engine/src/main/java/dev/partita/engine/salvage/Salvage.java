@@ -1,5 +1,6 @@
 package dev.partita.engine.salvage;
 
+import dev.partita.base.Bytes;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.group.PartitionCounters;
 import dev.partita.engine.group.PartitionDescriptor;
@@ -8,11 +9,13 @@ import dev.partita.engine.group.SalvagedRecords;
 import dev.partita.engine.group.SalvagedRecords.PreparedWrite;
 import dev.partita.engine.group.StoredItem;
 import dev.partita.engine.group.TransactionId;
+import dev.partita.engine.metadata.AccessRecords;
 import dev.partita.engine.metadata.MetadataUnavailableException;
 import dev.partita.engine.metadata.SalvagedTables;
 import dev.partita.engine.metadata.TableCatalog;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.DamagedData;
+import dev.partita.engine.system.SystemTable;
 import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.LostRange;
 import dev.partita.storage.SalvagedStore;
@@ -20,6 +23,7 @@ import dev.partita.storage.WriteSetVisitor;
 import dev.partita.storage.format.DamagedValueException;
 import dev.partita.storage.format.ItemKeyFormat;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +52,8 @@ public final class Salvage {
 
   private final ItemOwners owners;
   private final List<String> remarks = new ArrayList<>();
+  private final Map<Bytes, SystemTable.Kept> collected = new TreeMap<>();
+  private String collectedKind = "";
   private long lostWrites;
 
   /**
@@ -124,6 +130,17 @@ public final class Salvage {
   /** The ids of these groups, in ascending order. */
   public List<Integer> groups() {
     return tables.groups();
+  }
+
+  /** A view of the system table's records of one kind, which {@link #restore} fills. */
+  public Collection<SystemTable.Kept> collect(String kind) {
+    collectedKind = kind;
+    return collected.values();
+  }
+
+  /** Whether the metadata has a record of access control whose name begins with {@code prefix}. */
+  public boolean hasAccessRecord(String prefix) {
+    return tables.hasRecord(AccessRecords.key(prefix));
   }
 
   /**
@@ -240,6 +257,11 @@ public final class Salvage {
           key.length < Integer.BYTES ? null : tables.find(ItemKeyFormat.tableId(key));
       if (table != null && owners.owns(source, key)) {
         target.write(table, key, item);
+        if (table.name().equals(TableCatalog.INTERNAL_NAME)) {
+          collected.compute(
+              Bytes.wrap(key.clone()),
+              (_, _) -> item == null ? null : SystemTable.recordIn(item.item(), collectedKind));
+        }
         if (++count % ITEMS_BETWEEN_MESSAGES == 0) {
           progress.accept(count + " items");
         }

@@ -328,6 +328,16 @@ public class SystemTable {
         });
   }
 
+  /** The record in an item of this table; null if it is of another kind. */
+  public static @Nullable Kept recordIn(Item item, String kind) {
+    return item.get(KIND) instanceof StringValue(String found)
+            && found.equals(kind)
+            && item.get(KEY) instanceof StringValue(String key)
+            && item.get(CONTENT) instanceof BinaryValue(Bytes content)
+        ? new Kept(key, content.array())
+        : null;
+  }
+
   /** Identifies a record. */
   public record Name(String kind, String key) {}
 

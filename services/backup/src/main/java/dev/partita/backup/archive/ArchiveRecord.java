@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param copy the key of the latest copy; null before the first
  */
 public record ArchiveRecord(Manifest manifest, long owner, long version, @Nullable String copy) {
-  static final String KIND = "archive";
+  /** Its kind in the system table. */
+  public static final String KIND = "archive";
 
   public ArchiveRecord with(Manifest next) {
     return new ArchiveRecord(next, owner, version, copy);

@@ -82,6 +82,11 @@ public final class ArchiveEncryption implements ObjectStores {
     }
   }
 
+  /** Whether an object is encrypted in a store that is read without keys. */
+  public static boolean isEncrypted(ObjectStore plain, String key) throws IOException {
+    return Envelope.of(key, plain.read(key, 0, Envelope.HEADER_BYTES)) != null;
+  }
+
   /** Makes the next access use the key file and the wrapped keys as they are now. */
   public void reload() {
     keys.invalidate();

@@ -165,7 +165,8 @@ class StoredModeTest {
     start(directory.resolve("other"), null, null).close();
     Files.createDirectories(region.getParent());
     Files.move(directory.resolve("other"), region);
-    String report = DirectorySalvage.run(region, directory.resolve("salvaged"), _ -> {});
+    String report =
+        DirectorySalvage.run(List.of(region), directory.resolve("salvaged"), _ -> {}).report();
     assertTrue(report.contains("access control stays required"), report);
     try (ClosedServer server = start(region, null, null)) {
       server.listTables().expect(400, MISSING);
@@ -183,7 +184,7 @@ class StoredModeTest {
     }
     Files.delete(data().resolve("ACCESS"));
     Path salvaged = directory.resolve("salvaged");
-    String report = DirectorySalvage.run(data(), salvaged, _ -> {});
+    String report = DirectorySalvage.run(List.of(data()), salvaged, _ -> {}).report();
     assertTrue(report.contains("access control stays required"), report);
     assertNowhere(before.secretAccessKey(), salvaged);
     try (ClosedServer server = start(salvaged, null, null)) {

@@ -251,7 +251,7 @@ class DamageTest {
     flipBit(file, random.nextInt((int) Files.size(file)), random.nextInt(8));
     Map<Path, Long> before = checksums();
     Path salvaged = directory.resolve("salvaged");
-    CommandRun run = salvage(salvaged);
+    CommandRun run = salvage(salvaged, 0, "--accept-omissions");
     assertEquals(before, checksums(), "salvage changed the damaged directory");
     try (ServerProcess server = ServerProcess.startPooled(salvaged);
         TableClient client = new TableClient(server.address())) {
@@ -269,18 +269,16 @@ class DamageTest {
               || !run.output().contains("\"LostRangeCount\" : 0")
               || !run.output().contains("\"LostWrites\" : 0"),
           message);
+      assertTrue(items.size() == ITEMS || run.output().contains("left out: "), message);
       assertEquals("", client.indexProblem());
       succeeded(client.put(TABLE, "new", 1));
     }
   }
 
-  private CommandRun salvage(Path target) throws IOException, InterruptedException {
-    return salvage(target, 0);
-  }
-
-  private CommandRun salvage(Path target, int exitCode) throws IOException, InterruptedException {
-    CommandRun run =
-        CommandRun.of("admin", "salvage", "--data", data().toString(), "--to", target.toString());
+  private CommandRun salvage(Path target, int exitCode, String... options)
+      throws IOException, InterruptedException {
+    Stream<String> words = Stream.of("admin", "salvage", "--data=" + data(), "--to=" + target);
+    CommandRun run = CommandRun.of(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
     assertEquals(exitCode, run.exitCode(), run.output());
     return run;
   }
@@ -397,7 +395,7 @@ class DamageTest {
     CommandRun adoption = CommandRun.of("cluster", "adopt", "--config=" + configuration);
     assertEquals(1, adoption.exitCode(), adoption.output());
     assertTrue(adoption.output().contains("write-ahead log is missing"), adoption.output());
-    String report = salvage(directory.resolve("salvaged")).output();
+    String report = salvage(directory.resolve("salvaged"), 1).output();
     assertTrue(report.contains("\"LostWrites\" : 1"), report);
   }
 

@@ -219,7 +219,7 @@ class MigrationTest {
   @Tag("slow")
   void salvageNeedsNoMigration() throws IOException {
     try (Deployment server = FIXTURE.deployment(Files.createDirectory(root.resolve("salvaged")))) {
-      DirectorySalvage.run(data, server.dataDirectory(0), _ -> {});
+      DirectorySalvage.run(List.of(data), server.dataDirectory(0), _ -> {});
       server.startAt(extracted.time());
       JsonNode dump = new DatabaseDump(server.client(0)).read();
       for (JsonNode name : extracted.dump().required("TableNames")) {

@@ -73,7 +73,9 @@ class ReleasedDataTest {
   void salvageReportsThatAReplicaLeavesItsGlobalTable() throws IOException {
     Fixture.extract(new RegionsFixture(RegionsFixture.FIRST_FORMAT).archive(), directory);
     String report =
-        DirectorySalvage.run(directory.resolve("node0"), directory.resolve("salvaged"), _ -> {});
+        DirectorySalvage.run(
+                List.of(directory.resolve("node0")), directory.resolve("salvaged"), _ -> {})
+            .report();
     assertTrue(report.contains("table stock has left its global table"), report);
   }
 
