@@ -1,5 +1,6 @@
 package dev.partita.cli.migrate;
 
+import dev.partita.base.Omissions;
 import dev.partita.migrate.Migration;
 import dev.partita.migrate.control.Job;
 import dev.partita.migrate.state.MigrationState;
@@ -46,6 +47,11 @@ final class FinishCommand extends MigrateSubcommand {
               + " long it would take, and changes nothing.")
   private boolean isDryRun;
 
+  @Option(
+      names = Omissions.OPTION,
+      description = "Continues although a setting of the source is named as left out.")
+  private boolean acceptsOmissions;
+
   FinishCommand(Map<String, String> environment, Consumer<Runnable> onStop) {
     super(environment, onStop);
   }
@@ -53,8 +59,8 @@ final class FinishCommand extends MigrateSubcommand {
   @Override
   int run(Migration.Context context) throws IOException, InterruptedException {
     long quiet = seconds("--quiet-period", quietSeconds);
-    return migration(state, context)
-        .perform(isDryRun ? Job.rehearse(reverses, quiet) : Job.finish(reverses, quiet));
+    Job job = isDryRun ? Job.rehearse(reverses, quiet) : Job.finish(reverses, quiet);
+    return migration(state, context).perform(job.with(new Omissions(acceptsOmissions)));
   }
 
   @Override

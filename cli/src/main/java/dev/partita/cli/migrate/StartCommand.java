@@ -1,5 +1,6 @@
 package dev.partita.cli.migrate;
 
+import dev.partita.base.Omissions;
 import dev.partita.cli.text.Printable;
 import dev.partita.migrate.Migration;
 import dev.partita.migrate.export.ExportLocation;
@@ -117,6 +118,11 @@ final class StartCommand extends MigrateSubcommand {
       description = "Accepts a PATH that no item on the first page of a table has.")
   private boolean allowsUnseen;
 
+  @Option(
+      names = Omissions.OPTION,
+      description = "Continues although a setting of the source is named as left out.")
+  private boolean acceptsOmissions;
+
   StartCommand(Map<String, String> environment, Consumer<Runnable> onStop) {
     super(environment, onStop);
   }
@@ -128,7 +134,14 @@ final class StartCommand extends MigrateSubcommand {
     try {
       request =
           new Request(
-              sides.from(), sides.to(), names(), pace(), selection(), enablesStreams, allowsUnseen);
+              sides.from(),
+              sides.to(),
+              names(),
+              pace(),
+              selection(),
+              enablesStreams,
+              allowsUnseen,
+              new Omissions(acceptsOmissions));
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(
           commandLine(), Printable.line(String.valueOf(invalid.getMessage())), invalid);

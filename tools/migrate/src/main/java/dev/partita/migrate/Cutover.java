@@ -1,5 +1,6 @@
 package dev.partita.migrate;
 
+import dev.partita.base.Omissions;
 import dev.partita.client.JsonTree;
 import dev.partita.migrate.control.Report;
 import dev.partita.migrate.follow.Follower;
@@ -19,6 +20,7 @@ import dev.partita.migrate.verify.Verdict;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 
@@ -41,7 +43,8 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
    *
    * @return the state after the switch
    */
-  MigrationState run(Duration quiet, boolean reverses) throws IOException, InterruptedException {
+  MigrationState run(Duration quiet, boolean reverses, Omissions omissions)
+      throws IOException, InterruptedException {
     Leg.Parts parts = leg.parts();
     if (!leg.isCopied()) {
       throw new IOException(NOT_COPIED);
@@ -51,6 +54,11 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
       if (reverses) {
         checkWayBack(pair);
       }
+    }
+    TableSetup setup = new TableSetup(parts.source(), parts.target(), report::result);
+    if (!parts.state().isReversed() && !omissions.areAccepted()) {
+      // The verification can take hours, during which the writers are stopped.
+      omissions.check(setup.leftOut(parts.state()), report::result);
     }
     drain();
     List<WriteWatch> writes = watchWrites();
@@ -74,13 +82,12 @@ record Cutover(Leg leg, StateDirectory directory, Report report) {
       return parts.state().finished();
     }
     List<TablePair> reversed = new ArrayList<>();
-    TableSetup setup = new TableSetup(parts.source(), parts.target(), report::result);
-    for (TablePair pair : parts.state().tables()) {
-      TableShape target = setup.complete(pair, reverses);
+    Iterator<TablePair> pairs = parts.state().tables().iterator();
+    for (TableShape target : setup.complete(parts.state(), omissions, reverses)) {
       if (reverses) {
         new Probes(parts.target()).stream(target);
       }
-      reversed.add(pair.reversed(target.streamArn()));
+      reversed.add(pairs.next().reversed(target.streamArn()));
     }
     drain();
     seal(writes);

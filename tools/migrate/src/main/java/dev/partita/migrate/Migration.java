@@ -51,7 +51,7 @@ public record Migration(StateDirectory directory, Context context) {
       context.report.result(
           "Not checked, since a check would be a change: creating and updating tables.");
     }
-    return refuse(checks, context.report) ? 1 : 0;
+    return refuse(checks, request, context.report) ? 1 : 0;
   }
 
   private static Request withDefaults(Request request) throws IOException {
@@ -67,11 +67,14 @@ public record Migration(StateDirectory directory, Context context) {
         request.pace().orElse(Pace.DEFAULT),
         request.selection(),
         request.enablesStreams(),
-        request.allowsUnseen());
+        request.allowsUnseen(),
+        request.omissions());
   }
 
-  private static boolean refuse(Preflight.Result checks, Report report) {
+  private static boolean refuse(Preflight.Result checks, Request request, Report report)
+      throws IOException {
     checks.problems().forEach(problem -> report.progress("partita migrate: " + problem));
+    request.omissions().check(checks.leftOut(), report::progress);
     return !checks.problems().isEmpty();
   }
 
@@ -92,7 +95,7 @@ public record Migration(StateDirectory directory, Context context) {
       MigrationState stored = directory.state().find();
       if (stored == null) {
         Leg leg = begin(withDefaults(request));
-        return leg == null ? 1 : new Supervisor(directory, context, leg).run();
+        return leg == null ? 1 : new Supervisor(directory, context, leg).run(request.omissions());
       }
       MigrationState state = Resumption.merge(stored, request, context);
       if (state.isFinished()) {
@@ -103,7 +106,7 @@ public record Migration(StateDirectory directory, Context context) {
       if (!state.equals(stored)) {
         directory.state().write(state);
       }
-      return resume(state).run();
+      return resume(state).run(request.omissions());
     }
   }
 
@@ -113,7 +116,7 @@ public record Migration(StateDirectory directory, Context context) {
     Remote source = new Remote("source", request.from(), context.connector);
     Remote target = new Remote("target", request.to(), context.connector);
     Preflight.Result checks = new Preflight(request, source, target, context.schemas).run();
-    if (refuse(checks, context.report)) {
+    if (refuse(checks, request, context.report)) {
       return null;
     }
     new PlanReport(request, checks.tables(), source, target)
@@ -126,7 +129,14 @@ public record Migration(StateDirectory directory, Context context) {
     }
     MigrationState state =
         new MigrationState(
-            request.from(), request.to(), request.pace(), request.selection(), pairs, false, false);
+            request.from(),
+            request.to(),
+            request.pace(),
+            request.selection(),
+            pairs,
+            false,
+            false,
+            checks.leftOut());
     Leg leg = Leg.begin(context.parts(state), directory);
     try {
       directory.state().write(state);
@@ -193,7 +203,7 @@ public record Migration(StateDirectory directory, Context context) {
           return 0;
         }
         jobLock.close();
-        return resume(state).run();
+        return resume(state).run(job.omissions());
       }
       if (runLock == null) {
         return new Mailbox(directory).call(job, context.report, context.clock);

@@ -1,5 +1,6 @@
 package dev.partita.migrate;
 
+import dev.partita.base.Omissions;
 import dev.partita.migrate.control.Report;
 import dev.partita.migrate.follow.Follower;
 import dev.partita.migrate.follow.WriteWatch;
@@ -36,9 +37,15 @@ final class Rehearsal {
   }
 
   /** Reports what would block the cut-over and how long it would take. Returns the exit code. */
-  int run(Duration quiet, boolean reverses) throws IOException, InterruptedException {
+  int run(Duration quiet, boolean reverses, Omissions omissions)
+      throws IOException, InterruptedException {
     for (TablePair pair : leg.parts().state().tables()) {
       check(pair, reverses);
+    }
+    Leg.Parts parts = leg.parts();
+    if (!parts.state().isReversed()) {
+      TableSetup setup = new TableSetup(parts.source(), parts.target(), report::result);
+      attempt(() -> omissions.check(setup.leftOut(parts.state()), report::result));
     }
     if (leg.isCopied()) {
       attempt(() -> measure(quiet));

@@ -37,7 +37,8 @@ final class Resumption {
             stored.selection(),
             stored.tables(),
             stored.isReversed(),
-            stored.isFinished());
+            stored.isFinished(),
+            stored.acceptedOmissions());
     // Only a changed side must be reachable now: the spool has to run while the target is down.
     for (TablePair pair : state.tables()) {
       if (!state.source().equals(stored.source())) {

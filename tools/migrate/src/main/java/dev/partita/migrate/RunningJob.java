@@ -36,10 +36,12 @@ final class RunningJob {
       throws IOException, InterruptedException {
     Duration time = Duration.ofSeconds(job.seconds());
     if (job.rehearses()) {
-      return new Outcome(new Rehearsal(leg, directory, report).run(time, job.reverses()), null);
+      return new Outcome(
+          new Rehearsal(leg, directory, report).run(time, job.reverses(), job.omissions()), null);
     }
     if (job.finishes()) {
-      return new Outcome(0, new Cutover(leg, directory, report).run(time, job.reverses()));
+      return new Outcome(
+          0, new Cutover(leg, directory, report).run(time, job.reverses(), job.omissions()));
     }
     return new Outcome(
         new Verification(leg, directory, report).run(job.repairs(), time).exitCode(), null);

@@ -1,5 +1,6 @@
 package dev.partita.migrate;
 
+import dev.partita.base.Omissions;
 import dev.partita.base.lock.LockedFile;
 import dev.partita.migrate.control.Job;
 import dev.partita.migrate.control.Mailbox;
@@ -47,9 +48,13 @@ final class Supervisor {
     progressDueNanos = statusDueNanos;
   }
 
-  /** Runs until the migration is finished or fails, or the thread is interrupted. */
-  int run() throws IOException, InterruptedException {
-    return supervise(this::follow);
+  /**
+   * Runs until the migration is finished or fails, or the thread is interrupted.
+   *
+   * @param omissions for the end of a single copy, which has no {@code finish}
+   */
+  int run(Omissions omissions) throws IOException, InterruptedException {
+    return supervise(() -> follow(omissions));
   }
 
   /**
@@ -67,15 +72,15 @@ final class Supervisor {
       int exitCode = conclude(running);
       job = null;
       jobLock.close();
-      return own.finishes() && own.reverses() ? follow() : exitCode;
+      return own.finishes() && own.reverses() ? follow(own.omissions()) : exitCode;
     });
   }
 
-  private int follow() throws IOException, InterruptedException {
+  private int follow(Omissions omissions) throws IOException, InterruptedException {
     while (!state.isFinished()) {
       tick();
       serveJobs();
-      completeSingleCopy();
+      completeSingleCopy(omissions);
     }
     return 0;
   }
@@ -194,15 +199,14 @@ final class Supervisor {
     return outcome.exitCode();
   }
 
-  private void completeSingleCopy() throws IOException, InterruptedException {
+  private void completeSingleCopy(Omissions omissions) throws IOException, InterruptedException {
     if (!state.selection().once() || job != null || !leg.isCopied()) {
       return;
     }
     Leg.Parts parts = leg.parts();
-    for (TableMigration table : leg.tables()) {
-      new TableSetup(parts.source(), parts.target(), report::result).complete(table.pair(), false);
-      report.result(table.status().text());
-    }
+    new TableSetup(parts.source(), parts.target(), report::result)
+        .complete(state, omissions, false);
+    leg.tables().forEach(table -> report.result(table.status().text()));
     parts
         .masks()
         .matches()

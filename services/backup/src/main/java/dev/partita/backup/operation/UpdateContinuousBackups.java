@@ -48,6 +48,10 @@ public final class UpdateContinuousBackups
   @Override
   protected ApiResponse run(Request request, BackupService service) throws IOException {
     Integer days = request.specification.days;
+    if (days != null) {
+      // Before the other checks, so that a migration can ask for a store without a change.
+      service.stores().require();
+    }
     if (!request.specification.enabled && days != null) {
       throw ApiException.validation(
           "Invalid Request: Cannot specify RecoveryPeriodInDays when disabling point-in-time"

@@ -62,7 +62,7 @@ class MigrationAccessTest {
         Files.writeString(keys, json(reader));
         configure(migrator, keys, "http://127.0.0.1:" + issuer.getAddress().getPort());
         migrator.follow(with(request, "--from-profile=renewed"));
-        assertFalse(migrator.log().contains("not carried over: what"), migrator.log());
+        assertFalse(migrator.log().contains("would show"), migrator.log());
         Files.delete(keys);
         migrator.awaitTable(
             status -> status.get("Problem").text().contains("failed to get the keys"));

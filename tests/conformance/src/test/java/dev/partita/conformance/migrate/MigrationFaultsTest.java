@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Omissions;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
@@ -320,7 +321,15 @@ class MigrationFaultsTest extends MigrationFixture {
         };
     Side stored = new Side("", "", "", "", "", "");
     Request same =
-        new Request(stored, stored, Map.of(), Pace.DEFAULT, Selection.LIVE, false, false);
+        new Request(
+            stored,
+            stored,
+            Map.of(),
+            Pace.DEFAULT,
+            Selection.LIVE,
+            false,
+            false,
+            new Omissions(false));
     Migration.Context context = new Migration.Context(all, unused, all, all);
     assertEquals(0, new Migration(new StateDirectory(migrator.state), context).start(same));
     return String.join("\n", lines);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Omissions;
 import dev.partita.cli.transfer.schema.SchemaFile;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
@@ -34,6 +35,9 @@ import java.util.function.BooleanSupplier;
 
 /** The commands of a migration from a simulated source, on threads of this process. */
 final class SimulatedMigration implements Report, Connector, AutoCloseable {
+  /** The simulated table has a KMS key, a replica and a Kinesis destination. */
+  private static final Omissions ACCEPTED = new Omissions(true);
+
   final SimulatedAws aws;
   final Site target;
   final String table;
@@ -165,7 +169,8 @@ final class SimulatedMigration implements Report, Connector, AutoCloseable {
         pace,
         selection,
         false,
-        false);
+        false,
+        ACCEPTED);
   }
 
   Command plan() {
@@ -177,7 +182,7 @@ final class SimulatedMigration implements Report, Connector, AutoCloseable {
   }
 
   Command perform(Job job) {
-    return new Command(() -> migration.perform(job));
+    return new Command(() -> migration.perform(job.with(ACCEPTED)));
   }
 
   /** Starts, and waits until the copy is complete and the stream is being followed. */

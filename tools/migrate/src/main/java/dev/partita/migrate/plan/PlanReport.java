@@ -40,7 +40,7 @@ public record PlanReport(Request request, List<TablePlan> tables, Remote source,
           "UpdateTimeToLive",
           "UpdateContinuousBackups");
 
-  /** Each table's size, duration and cost, and what is not carried over. */
+  /** Each table's size, duration and cost. */
   public List<String> summary() {
     List<String> lines = new ArrayList<>();
     for (TablePlan plan : tables) {
@@ -67,7 +67,6 @@ public record PlanReport(Request request, List<TablePlan> tables, Remote source,
       } else if (!request.selection().once() && !plan.source().streamViewType().startsWith("NEW")) {
         lines.add("  the stream has no new images, so each change also costs a read of the source");
       }
-      plan.notCarried().forEach(setting -> lines.add("  not carried over: " + setting));
       List<String> regions = plan.source().otherRegions(source.endpoint().region());
       if (!request.selection().once() && !regions.isEmpty()) {
         lines.add("  before finish, also stop the writers in " + String.join(", ", regions));
@@ -155,7 +154,7 @@ public record PlanReport(Request request, List<TablePlan> tables, Remote source,
     lines.add("Policy for the source: " + policy(reading));
     lines.add(
         "Policy for the target: "
-            + policy(List.of(statement(targets, "", List.of(READS, WRITES, SETUP)))));
+            + policy(List.of(statement(targets, "", List.of(READS, SETTINGS, WRITES, SETUP)))));
     if (!request.selection().once()) {
       lines.add(
           "With --reverse, also for the source: "

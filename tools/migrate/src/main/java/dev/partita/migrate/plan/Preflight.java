@@ -26,7 +26,12 @@ public final class Preflight {
    *
    * @param problems each prevents the migration, and names the next step
    */
-  public record Result(List<TablePlan> tables, List<String> problems) {}
+  public record Result(List<TablePlan> tables, List<String> problems) {
+    /** What the targets will lack. */
+    public List<String> leftOut() {
+      return tables.stream().flatMap(table -> table.leftOut().stream()).toList();
+    }
+  }
 
   /** Checks of a request between these endpoints. */
   public Preflight(Request request, Remote source, Remote target, SchemaReader schemas)
@@ -99,17 +104,18 @@ public final class Preflight {
     if (existing != null) {
       checkExisting(table, existing);
     }
+    Protections protections = new Protections(source, target, table);
+    List<String> leftOut =
+        new ArrayList<>(protections.leftOut(targetName, existing, table.streamViewType()));
+    if (existing == null) {
+      leftOut.addAll(protections.named(copy.skipped()));
+    }
     List<String> echoes =
         request.selection().once()
             ? List.of()
             : new Echoes(source, table).lines(!table.streamArn().isEmpty());
     return new TablePlan(
-        table,
-        targetName,
-        existing == null ? copy.request() : null,
-        shards,
-        copy.skipped(),
-        echoes);
+        table, targetName, existing == null ? copy.request() : null, shards, leftOut, echoes);
   }
 
   private void checkExport(TableShape table) throws IOException, InterruptedException {
@@ -154,7 +160,17 @@ public final class Preflight {
               .formatted(name, target.endpoint().address(), table.name()));
     }
     requireSchema(table, existing);
+    requireExpiry(name, target.expiryAttribute(name), source.expiryAttribute(table.name()));
     new Probes(target).write(existing);
+  }
+
+  /** Requires that a copy expires no items that its table keeps. */
+  static void requireExpiry(String copy, String attribute, String ofSource) throws IOException {
+    if (!attribute.isEmpty() && !attribute.equals(ofSource)) {
+      throw new IOException(
+          "the target table %s has time to live on %s, and the source has not; disable it"
+              .formatted(copy, attribute));
+    }
   }
 
   /** Requires that a copy has the key and the indexes of its table. */

@@ -1,5 +1,6 @@
 package dev.partita.migrate.plan;
 
+import dev.partita.base.Omissions;
 import dev.partita.migrate.state.Pace;
 import dev.partita.migrate.state.Selection;
 import dev.partita.migrate.state.Side;
@@ -12,6 +13,7 @@ import java.util.Map;
  * @param tables the target's name for each source table
  * @param enablesStreams whether a missing stream may be enabled on the source
  * @param allowsUnseen whether a mask may name an attribute that the first items lack
+ * @param omissions whether the target may lack settings of the source
  */
 public record Request(
     Side from,
@@ -20,4 +22,5 @@ public record Request(
     Pace pace,
     Selection selection,
     boolean enablesStreams,
-    boolean allowsUnseen) {}
+    boolean allowsUnseen,
+    Omissions omissions) {}

@@ -10,47 +10,70 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads the settings of a table that its description lacks. */
 final class SourceSettings {
-  private static final Map<String, String> NAMES =
-      Map.of(
-          "SSEDescription", "the KMS key",
-          "Replicas", "replicas in other regions");
+  /** The settings that a table has or lacks as a whole. */
+  enum Feature {
+    DELETION_PROTECTION("deletion protection", true),
+    ENCRYPTION("the KMS key", false),
+    REPLICAS("replicas in other regions", false),
+    POLICY("the resource policy, which names the source's accounts", false),
+    KINESIS("Kinesis destinations", false),
+    INSIGHTS("Contributor Insights", false);
+
+    final String text;
+
+    /** Whether a table that the migration creates gets it. */
+    final boolean isCreated;
+
+    Feature(String text, boolean isCreated) {
+      this.text = text;
+      this.isCreated = isCreated;
+    }
+  }
 
   private final Remote source;
   private final TableShape table;
-  private final List<String> notCarried = new ArrayList<>();
+  private final List<String> unknown = new ArrayList<>();
 
   SourceSettings(Remote source, TableShape table) {
     this.source = source;
     this.table = table;
   }
 
-  /** The target table as it is during the copy, and all that is not carried over. */
+  /** The target table as it is during the copy, and the skipped members that are no feature. */
   SchemaReader.NewTable newTable(String name, SchemaReader schemas)
       throws IOException, InterruptedException {
     Map<String, Object> description = new LinkedHashMap<>(table.description().members());
     description.put("TableName", name);
-    description.remove("StreamSpecification");
+    description.keySet().removeAll(Set.of("StreamSpecification", "SSEDescription", "Replicas"));
     description.values().removeIf(value -> List.of().equals(new JsonTree(value).value()));
-    description.put("Tags", tags());
-    SchemaReader.NewTable copy = schemas.read(new JsonTree(description));
-    copy.skipped().forEach(member -> notCarried.add(NAMES.getOrDefault(member, member)));
-    Map<String, String> byName = Map.of("TableName", table.name());
-    if (optional("GetResourcePolicy", Map.of("ResourceArn", table.arn())).get("Policy").isThere()) {
-      notCarried.add("the resource policy, which names the source's accounts");
-    }
-    if (!destinations().isEmpty()) {
-      notCarried.add("Kinesis destinations");
-    }
-    if (optional("DescribeContributorInsights", byName)
-        .get("ContributorInsightsStatus")
-        .is("ENABLED")) {
-      notCarried.add("Contributor Insights");
-    }
-    var _ = recovery();
-    return new SchemaReader.NewTable(copy.request(), List.copyOf(notCarried));
+    description.put(
+        "Tags",
+        tags().entrySet().stream()
+            .filter(tag -> !isReserved(tag.getKey()))
+            .map(tag -> Map.of("Key", tag.getKey(), "Value", tag.getValue()))
+            .toList());
+    return schemas.read(new JsonTree(description));
+  }
+
+  boolean has(Feature feature) throws IOException, InterruptedException {
+    JsonTree description = table.description();
+    return switch (feature) {
+      case DELETION_PROTECTION -> description.get("DeletionProtectionEnabled").is("true");
+      case ENCRYPTION ->
+          description.get("SSEDescription").get("Status").text().matches("ENABL.*|UPDATING");
+      case REPLICAS -> !table.otherRegions(source.endpoint().region()).isEmpty();
+      case POLICY ->
+          optional("GetResourcePolicy", Map.of("ResourceArn", table.arn())).get("Policy").isThere();
+      case KINESIS -> !destinations().isEmpty();
+      case INSIGHTS ->
+          optional("DescribeContributorInsights", Map.of("TableName", table.name()))
+              .get("ContributorInsightsStatus")
+              .is("ENABLED");
+    };
   }
 
   /** The ARNs of the Kinesis streams that get the table's changes. */
@@ -80,23 +103,24 @@ final class SourceSettings {
     return specification;
   }
 
-  /** What could not be read or is not carried over, so far. */
-  List<String> notCarried() {
-    return notCarried;
+  /** What could not be read so far. */
+  List<String> unknown() {
+    return unknown;
   }
 
-  private List<JsonTree> tags() throws IOException, InterruptedException {
-    List<JsonTree> tags = new ArrayList<>();
+  /** Whether only AWS may set this tag. */
+  static boolean isReserved(String tagKey) {
+    return tagKey.startsWith("aws:");
+  }
+
+  Map<String, String> tags() throws IOException, InterruptedException {
+    Map<String, String> tags = new LinkedHashMap<>();
     Map<String, Object> request = new HashMap<>(Map.of("ResourceArn", table.arn()));
     JsonTree page;
     do {
       page = optional("ListTagsOfResource", request);
       for (JsonTree tag : page.get("Tags").elements()) {
-        if (tag.get("Key").text().startsWith("aws:")) {
-          notCarried.add("the reserved tag " + tag.get("Key").text());
-        } else {
-          tags.add(tag);
-        }
+        tags.put(tag.get("Key").text(), tag.get("Value").text());
       }
       request.put("NextToken", page.get("NextToken"));
     } while (page.get("NextToken").isThere());
@@ -109,8 +133,9 @@ final class SourceSettings {
     try {
       return source.hastyClient().send(operation, new JsonTree(request));
     } catch (ApiException error) {
-      if (!error.type().equals("PolicyNotFoundException")) {
-        notCarried.add("what %s would show (%s)".formatted(operation, error.type()));
+      if (!error.type().matches("(PolicyNotFound|UnknownOperation)Exception")) {
+        unknown.add(
+            "what %s would show on the %s (%s)".formatted(operation, source.role(), error.type()));
       }
       return new JsonTree(null);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param create the request for the target table; null if an empty one exists
  * @param shards the open shards of the stream; 0 if there is none
- * @param notCarried settings that the target will lack
+ * @param leftOut settings that the target will lack
  * @param echoes what {@code --reverse} would fire again
  */
 public record TablePlan(
@@ -18,5 +18,5 @@ public record TablePlan(
     String target,
     @Nullable JsonTree create,
     long shards,
-    List<String> notCarried,
+    List<String> leftOut,
     List<String> echoes) {}

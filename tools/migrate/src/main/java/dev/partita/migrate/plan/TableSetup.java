@@ -1,13 +1,18 @@
 package dev.partita.migrate.plan;
 
-import dev.partita.client.ApiException;
+import dev.partita.base.Omissions;
 import dev.partita.client.JsonTree;
 import dev.partita.client.bulk.Tables;
 import dev.partita.migrate.remote.Remote;
 import dev.partita.migrate.remote.TableShape;
+import dev.partita.migrate.state.MigrationState;
 import dev.partita.migrate.state.TablePair;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The changes that a migration makes to the definitions of tables. */
@@ -44,23 +49,52 @@ public record TableSetup(Remote source, Remote target, Consumer<String> report) 
         source.expiryAttribute(table.name()));
   }
 
+  /** What the targets would lack after {@link #complete}, unless {@code start} has accepted it. */
+  public List<String> leftOut(MigrationState state) throws IOException, InterruptedException {
+    List<String> lines = new ArrayList<>();
+    for (TablePair pair : state.tables()) {
+      TableShape table = source.require(source.client(), pair.source(), pair.sourceId());
+      TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
+      Preflight.requireExpiry(
+          copy.name(), target.expiryAttribute(copy.name()), source.expiryAttribute(table.name()));
+      String viewType = pair.ownsStream() ? "" : table.streamViewType();
+      lines.addAll(new Protections(source, target, table).leftOut(copy.name(), copy, viewType));
+    }
+    lines.removeAll(state.acceptedOmissions());
+    return lines;
+  }
+
   /**
-   * Gives the target the settings that were off during the copy. May be repeated.
+   * Gives the targets the settings that were off during the copy. Recovery comes first, because the
+   * target may refuse it and time to live deletes items. May be repeated.
    *
-   * @param needsStream whether the target gets a stream even if the source had none
-   * @return the target afterwards
+   * @param needsStream whether a target gets a stream even if its source had none
+   * @return the targets afterwards
    */
-  public TableShape complete(TablePair pair, boolean needsStream)
+  public List<TableShape> complete(MigrationState state, Omissions omissions, boolean needsStream)
+      throws IOException, InterruptedException {
+    Set<String> leftOut = new LinkedHashSet<>(leftOut(state));
+    for (TablePair pair : state.tables()) {
+      TableShape table = source.require(source.client(), pair.source(), pair.sourceId());
+      leftOut.addAll(new Protections(source, target, table).enableRecovery(pair.target(), report));
+    }
+    state.acceptedOmissions().forEach(leftOut::remove);
+    omissions.check(List.copyOf(leftOut), report);
+    List<TableShape> copies = new ArrayList<>();
+    for (TablePair pair : state.tables()) {
+      copies.add(complete(pair, needsStream));
+    }
+    return copies;
+  }
+
+  private TableShape complete(TablePair pair, boolean needsStream)
       throws IOException, InterruptedException {
     TableShape table = source.require(source.client(), pair.source(), pair.sourceId());
     TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
     String viewType = pair.ownsStream() ? "" : table.streamViewType();
     if (copy.streamArn().isEmpty() && (needsStream || !viewType.isEmpty())) {
       copy = enableStream(target, copy, viewType.isEmpty() ? OWN_VIEW_TYPE : viewType);
-    } else if (!viewType.isEmpty() && !viewType.equals(copy.streamViewType())) {
-      warn(copy, "its stream stays " + copy.streamViewType() + "; the source's is " + viewType);
     }
-    recover(table, copy);
     String expiry = expiry(pair, copy);
     if (!expiry.isEmpty() && !expiry.equals(target.expiryAttribute(pair.target()))) {
       Map<String, ?> setting = Map.of("Enabled", true, "AttributeName", expiry);
@@ -104,14 +138,8 @@ public record TableSetup(Remote source, Remote target, Consumer<String> report) 
   public void rehearseExpiry(TablePair pair) throws IOException, InterruptedException {
     TableShape copy = target.require(target.client(), pair.target(), pair.targetId());
     String expiry = expiry(pair, copy);
-    String present = target.expiryAttribute(copy.name());
-    if (expiry.isEmpty() || expiry.equals(present)) {
+    if (expiry.isEmpty() || !target.expiryAttribute(copy.name()).isEmpty()) {
       return;
-    }
-    if (!present.isEmpty()) {
-      throw new IOException(
-          "the target table %s has time to live on %s instead of %s; disable it"
-              .formatted(copy.name(), present, expiry));
     }
     Map<String, ?> off = Map.of("Enabled", false, "AttributeName", expiry);
     new Probes(target)
@@ -119,25 +147,6 @@ public record TableSetup(Remote source, Remote target, Consumer<String> report) 
             "UpdateTimeToLive",
             copy.name(),
             Map.of("TableName", copy.name(), "TimeToLiveSpecification", off));
-  }
-
-  /** A server without an object store has no recovery, which must not block the cut-over. */
-  private void recover(TableShape table, TableShape copy) throws IOException, InterruptedException {
-    SourceSettings settings = new SourceSettings(source, table);
-    Map<String, Object> recovery = settings.recovery();
-    settings.notCarried().forEach(unknown -> warn(copy, "not carried over: " + unknown));
-    if (!recovery.isEmpty()) {
-      try {
-        update(
-            target, "UpdateContinuousBackups", copy, "PointInTimeRecoverySpecification", recovery);
-        report.accept(copy.name() + ": enabled point-in-time recovery");
-      } catch (IOException failed) {
-        if (!(failed.getCause() instanceof ApiException error)) {
-          throw failed;
-        }
-        warn(copy, "failed to enable point-in-time recovery: " + error.getMessage());
-      }
-    }
   }
 
   private void warn(TableShape copy, String text) {

@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param from the side that the user named as the source, also after a reversal
  * @param tables in the present direction
+ * @param acceptedOmissions what the plan named as left out
  */
 public record MigrationState(
     Side from,
@@ -16,7 +17,8 @@ public record MigrationState(
     Selection selection,
     List<TablePair> tables,
     boolean isReversed,
-    boolean isFinished)
+    boolean isFinished,
+    List<String> acceptedOmissions)
     implements JsonRecord {
 
   /** The side that is read. */
@@ -36,11 +38,13 @@ public record MigrationState(
 
   /** The state after the last change. */
   public MigrationState finished() {
-    return new MigrationState(from, to, pace, selection, tables, isReversed, true);
+    return new MigrationState(
+        from, to, pace, selection, tables, isReversed, true, acceptedOmissions);
   }
 
   /** The state in which changes flow back. */
   public MigrationState reversed(List<TablePair> reversedTables) {
-    return new MigrationState(from, to, pace, selection, reversedTables, true, false);
+    return new MigrationState(
+        from, to, pace, selection, reversedTables, true, false, acceptedOmissions);
   }
 }

@@ -21,7 +21,7 @@ class MailboxTest {
     assertEquals(0, mailbox.call(rehearsal, report, Clock.SYSTEM));
 
     // A process of an earlier release skips the member that marks a rehearsal.
-    mailbox.outbox(new Job(rehearsal.id(), false, false, true, 10, false)).end(0, "");
+    mailbox.outbox(new Job(rehearsal.id(), false, false, true, 10, false, false)).end(0, "");
     IOException refused =
         assertThrows(IOException.class, () -> mailbox.call(rehearsal, report, Clock.SYSTEM));
     assertTrue(refused.getMessage().contains("cannot rehearse"), refused::getMessage);

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class StatusTest {
   private static final Side SIDE = new Side("http://127.0.0.1:1", "", "", "", "", "");
   private static final MigrationState LIVE =
-      new MigrationState(SIDE, SIDE, Pace.DEFAULT, Selection.LIVE, List.of(), false, false);
+      new MigrationState(
+          SIDE, SIDE, Pace.DEFAULT, Selection.LIVE, List.of(), false, false, List.of());
 
   private static Status status(boolean isCopied, Long lagMillis, Long spoolLagMillis) {
     TableStatus table =
