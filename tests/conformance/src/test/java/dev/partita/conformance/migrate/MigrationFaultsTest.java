@@ -375,7 +375,8 @@ class MigrationFaultsTest extends MigrationFixture {
       Site moto = new Site(server.endpoint());
       String table = moto.create("NEW_AND_OLD_IMAGES");
       moto.fill(table, 20);
-      migrator.follow(Migrator.between(moto, target, table));
+      // moto fails some of the requests for a table's settings.
+      migrator.follow(Migrator.between(moto, target, "--accept-omissions", table));
       moto.put(table, "new", 1, ",'b':{'B':'AAEC/w=='}");
       migrator.awaitCurrent("LagMillis");
       migrator.kill();

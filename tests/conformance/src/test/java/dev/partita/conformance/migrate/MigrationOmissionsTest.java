@@ -42,6 +42,7 @@ class MigrationOmissionsTest extends MigrationFixture {
   void finishRefusesOnlyWhatStartHasNotAccepted() throws Exception {
     String table = filled("NEW_IMAGE", 1);
     source.call("UpdateContinuousBackups", RECOVERY, table);
+    migrator.run(0, "start", options("--dry-run", table));
     source.call("UpdateTable", "{'TableName':'%s','SSESpecification':{'Enabled':true}}", table);
     assertContains(migrator.run(1, "start", options("--dry-run", table)), "the KMS key");
     assertContains(migrator.run(1, "start", options(table)), "--accept-omissions");
@@ -50,6 +51,7 @@ class MigrationOmissionsTest extends MigrationFixture {
     source.call("UpdateTable", PROTECTION, table);
     assertContains(migrator.run(1, "finish", "--quiet-period=1"), "deletion protection");
     target.call("UpdateTable", PROTECTION, table);
+    migrator.run(0, "finish", "--dry-run");
     assertContains(migrator.run(0, "finish", "--quiet-period=1"), "enabled point-in-time recovery");
   }
 

@@ -5,6 +5,7 @@ import dev.partita.client.JsonTree;
 import dev.partita.migrate.remote.Remote;
 import dev.partita.migrate.remote.TableShape;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,8 @@ record Protections(Remote source, Remote target, TableShape table) {
   private List<String> probeRecovery(String name) throws IOException, InterruptedException {
     ApiException error =
         updateRecovery(
-            name, Map.of("PointInTimeRecoveryEnabled", false, "RecoveryPeriodInDays", 1L));
+            name,
+            Map.of("PointInTimeRecoveryEnabled", false, "RecoveryPeriodInDays", BigDecimal.ONE));
     return error == null
             || (error.type().matches("(Validation|TableNotFound|ResourceNotFound)Exception")
                 && !String.valueOf(error.getMessage()).contains("object store"))
