@@ -176,7 +176,8 @@ public final class DirectorySalvage {
     List<String> lost = new ArrayList<>();
     if (!missingGroups.isEmpty()) {
       lost.add(
-          "replication groups %s are missing. Repeat with --data for every surviving node and a new --to"
+          ("replication groups %s are missing. Repeat with --data for every surviving"
+                  + " node and a new --to")
               .formatted(missingGroups));
     }
     if (report.lostRangeCount() > 0) {

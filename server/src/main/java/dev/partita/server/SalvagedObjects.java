@@ -148,12 +148,14 @@ final class SalvagedObjects {
     ArchiveFiles files = find(archive.id());
     if (files == null && isOfCluster) {
       unchecked.add(
-          "the archives stay in the cluster's store: start with its object-store, and run partita backup verify");
+          "the archives stay in the cluster's store: start with its object-store, and"
+              + " run partita backup verify");
       return;
     }
     if (files == null) {
       throw new IOException(
-          "the default store has no manifest of it. If the server had an object-store, start with the same one, and run partita backup verify");
+          "the default store has no manifest of it. If the server had an object-store,"
+              + " start with the same one, and run partita backup verify");
     }
     files.checkPresent(archive.timeline().runs());
     List<String> keys = new ArrayList<>(files.keys(archive.timeline().runs()));
@@ -162,7 +164,8 @@ final class SalvagedObjects {
     for (String key : keys) {
       if (ArchiveEncryption.isEncrypted(files.store(), key)) {
         unchecked.add(
-            "encrypted archives have all their files, but were not read: run partita backup verify");
+            "encrypted archives have all their files, but were not read: run partita"
+                + " backup verify");
       } else if (key.equals(manifest)) {
         var _ = files.readManifest();
       } else {

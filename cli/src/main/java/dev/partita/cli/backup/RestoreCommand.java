@@ -39,7 +39,8 @@ final class RestoreCommand extends BackupSubcommand {
   @Option(
       names = "--all",
       description =
-          "Restores a lost database: its tables with their time to live, identities, alarms and auto scaling, in every region unless --region or --database names one.")
+          "Restores a lost database: its tables with their time to live, identities, alarms and"
+              + " auto scaling, in every region unless --region or --database names one.")
   boolean all;
 
   @Option(

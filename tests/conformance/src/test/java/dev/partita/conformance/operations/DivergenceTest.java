@@ -118,7 +118,8 @@ class DivergenceTest {
     }
     CommandRun run =
         CommandRun.of("admin", "salvage", "--data", "" + copy, "--to", copy + "-saved");
-    assertEquals(0, run.exitCode(), run.output());
+    assertEquals(1, run.exitCode(), run.output());
+    assertTrue(run.output().contains("left out: the stream of table things"), run.output());
     return run.output();
   }
 
