@@ -2,11 +2,13 @@ package dev.partita.itemfile;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** How a file is compressed. The names are those of the API. */
 public enum Compression {
@@ -20,6 +22,15 @@ public enum Compression {
    */
   public InputStream decompress(InputStream source) {
     return this == NONE ? source : new DecompressedInput(source, this);
+  }
+
+  /** A stream that compresses into {@code target}. Closing it ends the data and closes that. */
+  public OutputStream compress(OutputStream target) throws IOException {
+    return switch (this) {
+      case NONE -> target;
+      case GZIP -> new GZIPOutputStream(target, 1 << 16);
+      case ZSTD -> ZstdFrames.compress(target);
+    };
   }
 
   /** Like {@link #decompress}, with the compression that the first bytes indicate. */

@@ -1,10 +1,12 @@
 package dev.partita.itemfile;
 
 import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 
 /**
  * Checks the frame and block headers of a zstd stream (RFC 8878) and drops skippable frames. The
@@ -108,5 +110,9 @@ final class ZstdFrames extends BlockInput {
       value |= next << (8 * index);
     }
     return value;
+  }
+
+  static OutputStream compress(OutputStream target) throws IOException {
+    return new ZstdOutputStream(target);
   }
 }

@@ -58,6 +58,11 @@ final class DumpDirectory {
                 .formatted(directory, entry));
       }
       if (Files.isDirectory(data) && !entry.equals(data) && !name(entry).equals(SCHEMA)) {
+        if (Files.isDirectory(entry) || StrayFiles.mayHoldData(entry, List.of())) {
+          throw new IOException(
+              "%s may hold items, but only the files in %s are read; move it"
+                  .formatted(entry, data));
+        }
         notes.accept("skipped " + entry + ": only the files in " + data + " are read");
       }
     }

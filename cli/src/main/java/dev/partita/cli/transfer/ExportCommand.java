@@ -5,12 +5,16 @@ import dev.partita.base.RandomSource;
 import dev.partita.base.file.DurableFile;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
+import dev.partita.cli.transfer.items.FileName;
 import dev.partita.cli.transfer.items.ItemWriter;
 import dev.partita.cli.transfer.items.TargetTable;
+import dev.partita.cli.transfer.schema.Project;
 import dev.partita.client.ApiClient;
 import dev.partita.client.JsonTree;
 import dev.partita.client.bulk.PatientClient;
+import dev.partita.itemfile.Compression;
 import java.io.BufferedOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -18,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -43,6 +48,12 @@ import picocli.CommandLine.Spec;
     })
 public final class ExportCommand implements Callable<Integer> {
   private static final int BUFFER_BYTES = 1 << 16;
+
+  private enum Format {
+    LINES,
+    PLAIN_JSON,
+    CSV
+  }
 
   private final Surroundings surroundings;
   private final OutputStream standardOut;
@@ -70,10 +81,11 @@ public final class ExportCommand implements Callable<Integer> {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "lines (default): {\"Item\": {...}} on each line. plain-json: lines of JSON without"
-              + " types. marked-json: the same with marks for sets and binary values, as in the"
-              + " console. csv. typed-csv: with types in the header, for partita import.")
-  private String format = "lines";
+          "lines: {\"Item\": {...}} on each line. plain-json or marked-json: lines of JSON without"
+              + " types, with marks for sets and binary values. csv or typed-csv: with types in the"
+              + " header. Default: csv for FILE.csv and FILE.tsv, otherwise lines. FILE.gz and"
+              + " FILE.zst are compressed.")
+  private @Nullable String format;
 
   @Mixin private final ParallelOption parallel = new ParallelOption();
 
@@ -93,13 +105,18 @@ public final class ExportCommand implements Callable<Integer> {
     PrintWriter err = command.commandLine().getErr();
     PatientClient client;
     int requests;
+    Format chosen;
     try {
       requests = parallel.read();
-      if (!format.matches("lines|plain-json|marked-json|csv|typed-csv")) {
-        throw new IllegalArgumentException(
-            "--format must be lines, plain-json, marked-json, csv or typed-csv");
+      chosen = format();
+      if (file != null
+          && schema != null
+          && Project.absolute(file).equals(Project.absolute(schema))) {
+        throw new IllegalArgumentException("--schema needs another file than the items");
       }
-      client = new PatientClient(new ApiClient(server.read()), RandomSource.SYSTEM);
+      ApiClient once = new ApiClient(server.read());
+      client = new PatientClient(once, RandomSource.SYSTEM);
+      err.println("partita export: reads " + once.endpoint().address());
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(command.commandLine(), wrong.getMessage(), wrong);
     }
@@ -110,22 +127,21 @@ public final class ExportCommand implements Callable<Integer> {
     try {
       if (schema != null) {
         byte[] description = description(client).getBytes(StandardCharsets.UTF_8);
-        DurableFile.write(schema, out -> out.write(description));
+        write(schema, out -> out.write(description));
       }
       DurableFile.Content items =
           out -> {
             OutputStream buffered = new BufferedOutputStream(out, BUFFER_BYTES);
             try (ItemWriter writer =
-                writer(isShown ? new TerminalOutput(buffered) : buffered, client)) {
+                writer(chosen, isShown ? new TerminalOutput(buffered) : buffered, client)) {
               new TableExport(client, table, requests, progress, writer).run();
               buffered.flush();
-              writer.warning().ifPresent(text -> progress.say("partita export: warning: " + text));
             }
           };
       if (file == null) {
         items.writeTo(standardOut);
       } else {
-        DurableFile.write(file, items);
+        write(file, items);
       }
       progress.say("partita export: " + progress);
       return 0;
@@ -135,29 +151,99 @@ public final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  private ItemWriter writer(OutputStream out, PatientClient client)
-      throws IOException, InterruptedException {
-    if (!format.endsWith("csv")) {
-      return switch (format) {
-        case "lines" -> ItemWriter.lines(out);
-        case "marked-json" -> ItemWriter.markedJson(out);
-        default -> ItemWriter.plainJson(out);
-      };
+  private FileName name() {
+    return FileName.of(file == null ? "" : DumpDirectory.name(file));
+  }
+
+  private Format format() {
+    FileName name = name();
+    if (name.isForeignArchive()
+        || (format == null && (name.isForeignTable() || name.extension().equals("ion")))) {
+      throw new IllegalArgumentException(
+          "cannot write .%s; name the file .jsonl, .csv or .tsv, and add .gz or .zst to compress it"
+              .formatted(name.extension()));
     }
+    return switch (format) {
+      case null -> name.isCsv() ? Format.CSV : Format.LINES;
+      case "lines" -> Format.LINES;
+      case "plain-json", "marked-json" -> Format.PLAIN_JSON;
+      case "csv", "typed-csv" -> Format.CSV;
+      default ->
+          throw new IllegalArgumentException(
+              "--format must be lines, plain-json, marked-json, csv or typed-csv");
+    };
+  }
+
+  /** Replaces a file, with the compression that its name has. */
+  private static void write(Path target, DurableFile.Content content)
+      throws IOException, InterruptedException {
+    Compression compression = FileName.of(DumpDirectory.name(target)).compression();
+    DurableFile.write(
+        target,
+        out -> {
+          try (OutputStream compressed = compression.compress(new LeftOpen(out))) {
+            content.writeTo(compressed);
+          }
+        });
+  }
+
+  /** The file must stay open until it is synced. */
+  private static final class LeftOpen extends FilterOutputStream {
+    LeftOpen(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      out.write(bytes, offset, length);
+    }
+
+    @Override
+    public void close() throws IOException {
+      flush();
+    }
+  }
+
+  private ItemWriter writer(Format chosen, OutputStream out, PatientClient client)
+      throws IOException, InterruptedException {
+    return switch (chosen) {
+      case LINES -> ItemWriter.lines(out);
+      case PLAIN_JSON -> ItemWriter.plainJson(out);
+      case CSV -> csvWriter(out, client);
+    };
+  }
+
+  private ItemWriter csvWriter(OutputStream out, PatientClient client)
+      throws IOException, InterruptedException {
     // The temporary directory is often too small for a table.
     Path scratch =
         file == null || (Files.exists(file) && !Files.isRegularFile(file))
             ? Path.of(System.getProperty("java.io.tmpdir"))
             : DurableFile.directory(file.toFile().getCanonicalFile().toPath());
-    TargetTable keys = TargetTable.of(table, client.describe(table));
-    return ItemWriter.csv(out, keys, format.equals("typed-csv"), scratch);
+    TargetTable keys = TargetTable.of(table, client.describe(table), null);
+    return ItemWriter.csv(out, keys, name().delimiter(), scratch);
   }
 
-  /** The output of describe-table and describe-time-to-live in one object. */
+  /**
+   * The output of describe-table and describe-time-to-live in one object. The table also has its
+   * recovery, policy and tags, as in a template.
+   */
   private String description(PatientClient client) throws IOException, InterruptedException {
     byte[] named = new JsonTree(Map.of("TableName", table)).json().getBytes(StandardCharsets.UTF_8);
     Map<String, Object> all = new LinkedHashMap<>();
-    all.putAll(client.send("DescribeTable", named).members());
+    JsonTree described = client.describe(table);
+    TableExtras extras = new TableExtras(client, described);
+    Map<String, JsonTree> settings = described.members();
+    settings.put("PointInTimeRecoverySpecification", extras.recovery());
+    settings.put("ResourcePolicy", extras.policy());
+    List<JsonTree> tags = extras.tags();
+    // CreateTable refuses AWS's own tags, and --init sets its tag itself.
+    tags.removeIf(tag ->
+        tag.get("Key").text().startsWith("aws:")
+            || tag.get("Key").is(InitDirectory.UNFINISHED_TAG));
+    settings.put("Tags", new JsonTree(tags.isEmpty() ? null : tags));
+    settings.values().removeIf(value -> !value.isThere());
+    all.put("Table", settings);
     all.putAll(client.send("DescribeTimeToLive", named).members());
     return new JsonTree(all).json() + "\n";
   }

@@ -17,8 +17,8 @@ final class FormatOptions {
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "auto (default) detects it. lines: JSON. plain-json: JSON without types or marks."
-              + " With json, ion or csv, --from-line counts records.")
+          "auto (default): by the file's name and content. lines, plain-json, marked-json: JSON."
+              + " With json, ion, csv or typed-csv, --from-line counts records.")
   private String format = "auto";
 
   @Option(
@@ -39,8 +39,9 @@ final class FormatOptions {
       paramLabel = "COLUMN=TYPE",
       split = ",",
       description =
-          "For CSV, such as price=N,paid=BOOL. Types: S N B BOOL NULL M L SS NS BS. Default: keys"
-              + " and vectors as in the table, other columns S.")
+          "For CSV, such as price=N,paid=BOOL. Types: S N B BOOL NULL M L SS NS BS. Default: as in"
+              + " a header like price (N); keys, vectors and the time to live as in the table;"
+              + " other columns S.")
   private Map<String, ValueType> types = new LinkedHashMap<>();
 
   @Option(
@@ -53,21 +54,30 @@ final class FormatOptions {
 
   /** Throws IllegalArgumentException if an option is invalid. */
   ItemFile.Options read() {
-    if (!format.matches("auto|lines|plain-json|json|ion|csv")) {
-      throw new IllegalArgumentException(
-          "--format must be auto, lines, plain-json, json, ion or csv");
-    }
+    Format chosen =
+        switch (format) {
+          case "auto" -> Format.AUTO;
+          case "lines", "plain-json", "marked-json" -> Format.LINES;
+          case "json" -> Format.JSON;
+          case "ion" -> Format.ION;
+          case "csv", "typed-csv" -> Format.CSV;
+          default ->
+              throw new IllegalArgumentException(
+                  "--format must be auto, lines, plain-json, marked-json, json, ion, csv or"
+                      + " typed-csv");
+        };
+    boolean mayBeCsv = chosen == Format.AUTO || chosen == Format.CSV;
     if (decimal != null && !decimal.matches("point|comma")) {
       throw new IllegalArgumentException("--decimal must be point or comma");
     }
-    if ((delimiter != null || decimal != null || !types.isEmpty()) && !format.matches("auto|csv")) {
+    if ((delimiter != null || decimal != null || !types.isEmpty()) && !mayBeCsv) {
       throw new IllegalArgumentException("--delimiter, --decimal and --types are only for CSV");
     }
-    if (!columns.isEmpty() && !format.matches("auto|csv")) {
+    if (!columns.isEmpty() && !mayBeCsv) {
       throw new IllegalArgumentException("--columns is only for CSV");
     }
     return new ItemFile.Options(
-        Format.valueOf(format.toUpperCase(Locale.ROOT).replace('-', '_')),
+        chosen,
         delimiter == null ? null : separator(delimiter),
         types,
         decimal == null ? null : DecimalSeparator.valueOf(decimal.toUpperCase(Locale.ROOT)),

@@ -19,7 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
       "scan or query, batch-write requests, data models, dynamodump",
       "directories, folders of full and incremental exports, CSV, TSV and Ion; also",
       "with gzip or zstd. Items replace those with their key. Of several records with",
-      "one key any may win.",
+      "one key the last wins.",
       "",
       "Examples:  partita import shop shop.jsonl",
       "           partita import shop shop.csv --types price=N",
@@ -217,14 +217,15 @@ public final class ImportCommand implements Callable<Integer> {
     } else if (tables.isEmpty()) {
       throw new IOException(given + " defines no table");
     }
-    Map<String, TableSchema> byName = new HashMap<>();
+    Map<String, TableSchema> byName = new LinkedHashMap<>();
     for (TableSchema defined : tables) {
       TableSchema earlier = byName.put(defined.name(), defined);
-      if (earlier != null && !earlier.request().equals(defined.request())) {
-        report.accept("warning: table " + defined.name() + " is defined twice; the first counts");
+      if (earlier != null && !earlier.equals(defined)) {
+        throw new IOException(
+            "table " + defined.name() + " is defined twice, with different settings; remove one");
       }
     }
-    return tables;
+    return List.copyOf(byName.values());
   }
 
   /** Imports all files. Returns whether every record was written. */

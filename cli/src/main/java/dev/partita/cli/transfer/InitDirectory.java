@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
+import dev.partita.cli.transfer.items.FileName;
 import dev.partita.cli.transfer.items.ItemFile;
 import dev.partita.cli.transfer.schema.Deployment;
 import dev.partita.cli.transfer.schema.Project;
@@ -35,10 +36,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,14 +55,25 @@ public final class InitDirectory {
   private static final String ON_NODE = UNFINISHED + " on ";
   private static final long POLL_MILLIS = 100;
   private static final int PARALLEL = 2;
-  private static final Pattern FILE_NAME =
-      Pattern.compile(
-          "(?i)(.+?)\\.(json|jsonl|ndjson|csv|tsv|ion|yaml|yml|template|tfstate)(\\.gz|\\.zst)?");
+  private static final Set<String> TEMPLATES = Set.of("yaml", "yml", "template", "tfstate");
 
   private final Map<String, TableSchema> schemas = new LinkedHashMap<>();
   private final Map<String, List<ItemSource>> items = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
   private final Project project;
+
+  /** In the order in which they are written. */
+  private final List<Seed> seeds = new ArrayList<>();
+
+  private final List<Path> unread = new ArrayList<>();
+
+  /**
+   * A file of items.
+   *
+   * @param name of its table
+   * @param mayHaveSuffix whether the name is a file's, such as {@code orders.2026}
+   */
+  private record Seed(String name, boolean mayHaveSuffix, ItemSource source) {}
 
   private InitDirectory(Project.Options options) {
     this.project = new Project(options, notes::add);
@@ -115,7 +123,7 @@ public final class InitDirectory {
     } catch (IOException failed) {
       throw new IOException(FileErrors.message(failed), failed);
     }
-    if (init.schemas.isEmpty() && init.items.isEmpty()) {
+    if (init.schemas.isEmpty()) {
       sources.forEach(source -> init.notes.add(source + " has no tables"));
     }
     return init;
@@ -123,7 +131,6 @@ public final class InitDirectory {
 
   private void add(List<Path> entries) throws IOException {
     Set<Path> done = addTemplates(entries);
-    Map<Path, String> named = new LinkedHashMap<>();
     for (Path entry : entries) {
       Path absolute = Project.absolute(entry);
       if (done.contains(absolute)) {
@@ -134,10 +141,27 @@ public final class InitDirectory {
       } else if (Files.isDirectory(entry)) {
         addDirectory(entry);
       } else {
-        addFile(entry, named);
+        addFile(entry);
       }
     }
-    named.forEach((file, name) -> itemsOf(tableFor(name)).add(new ItemSource(file)));
+    for (Seed seed : seeds) {
+      String table = seed.mayHaveSuffix ? tableFor(seed.name) : seed.name;
+      if (!schemas.containsKey(table)) {
+        throw new IOException(
+            "%s has items for table %s, which no schema defines; the tables are %s"
+                .formatted(seed.source.file(), table, schemas.keySet()));
+      }
+      items.computeIfAbsent(table, _ -> new ArrayList<>()).add(seed.source);
+    }
+    for (Path file : unread) {
+      if (StrayFiles.mayHoldData(file, schemas.keySet())) {
+        throw new IOException(
+            file
+                + " may hold items or tables, but its extension is not read; save it as .csv,"
+                + " .json or .yaml, or move it out of the directory");
+      }
+      notes.add("skipped " + file + ": neither a schema nor items, by its extension");
+    }
     project.finish();
   }
 
@@ -172,12 +196,12 @@ public final class InitDirectory {
     if (Files.isDirectory(entry)) {
       return Project.isAssembly(entry);
     }
-    Matcher name = FILE_NAME.matcher(DumpDirectory.name(entry));
-    if (SchemaFile.skipsTerraform(entry) || !name.matches()) {
+    String extension = FileName.of(DumpDirectory.name(entry)).extension();
+    if (SchemaFile.skipsTerraform(entry)) {
       return false;
     }
-    if (!name.group(2).equalsIgnoreCase("json")) {
-      return name.group(2).matches("(?i)yaml|yml|template|tfstate");
+    if (!extension.equals("json")) {
+      return TEMPLATES.contains(extension);
     }
     try (TextReader text = TextReader.open(entry, null)) {
       return SchemaFile.isTemplate(text.peek());
@@ -197,31 +221,47 @@ public final class InitDirectory {
       List<TableSchema> defined = addSchemas(List.of(schema));
       table = defined.size() == 1 ? defined.getFirst().name() : table;
     }
-    if (!files.isEmpty()) {
-      itemsOf(table).addAll(files);
+    for (ItemSource file : files) {
+      Set<String> tables = file.isListed() ? Set.of() : namedTables(file.file());
+      for (String name : tables.size() > 1 ? tables : Set.of(table)) {
+        seeds.add(new Seed(name, /* mayHaveSuffix= */ false, file));
+      }
     }
   }
 
-  /** Puts files whose name says which table they are for into {@code named}. */
-  private void addFile(Path file, Map<Path, String> named) throws IOException {
-    Matcher name = FILE_NAME.matcher(DumpDirectory.name(file));
-    if (SchemaFile.skipsTerraform(file) || !name.matches()) {
-      notes.add("skipped " + file + ": neither a schema nor items, by its extension");
+  private void addFile(Path file) throws IOException {
+    FileName name = FileName.of(DumpDirectory.name(file));
+    if (SchemaFile.skipsTerraform(file)) {
+      notes.add("skipped " + file + ": it has no table");
+      return;
+    }
+    if (!name.isItems()) {
+      unread.add(file);
       return;
     }
     boolean isSchema = false;
-    Set<String> tables = Set.of();
-    if (name.group(2).matches("(?i).*json.*")) {
+    if (name.extension().contains("json")) {
       try (TextReader text = TextReader.open(file, null)) {
-        isSchema = name.group(1).matches("(.+\\.)?schema") || SchemaFile.definesTables(text.peek());
-        tables = ItemFile.namedTables(text);
+        isSchema = name.stem().matches("(.+\\.)?schema") || SchemaFile.definesTables(text.peek());
       }
     }
-    tables.forEach(table -> itemsOf(table).add(new ItemSource(file)));
+    Set<String> tables = namedTables(file);
+    for (String table : tables) {
+      seeds.add(new Seed(table, /* mayHaveSuffix= */ false, new ItemSource(file)));
+    }
     if (isSchema) {
       addSchemas(List.of(file));
     } else if (tables.isEmpty()) {
-      named.put(file, name.group(1));
+      seeds.add(new Seed(name.stem(), /* mayHaveSuffix= */ true, new ItemSource(file)));
+    }
+  }
+
+  private static Set<String> namedTables(Path file) throws IOException {
+    if (!FileName.of(DumpDirectory.name(file)).extension().contains("json")) {
+      return Set.of();
+    }
+    try (TextReader text = TextReader.open(file, null)) {
+      return ItemFile.namedTables(text);
     }
   }
 
@@ -247,10 +287,6 @@ public final class InitDirectory {
         .filter(table -> name.equals(table) || name.startsWith(table + "."))
         .max(Comparator.comparingInt(String::length))
         .orElse(name);
-  }
-
-  private List<ItemSource> itemsOf(String table) {
-    return items.computeIfAbsent(table, _ -> new ArrayList<>());
   }
 
   /**
@@ -284,17 +320,11 @@ public final class InitDirectory {
     if (node != null) {
       awaitCluster(maker, report);
     }
-    for (Map.Entry<String, List<ItemSource>> files : items.entrySet()) {
-      String table = files.getKey();
-      if (schemas.containsKey(table)) {
-        continue;
+    for (TableSchema schema : schemas.values()) {
+      JsonTree existing = new Tables(client).find(schema.name());
+      if (existing.isThere()) {
+        TableMaker.requireShape(schema, existing);
       }
-      if (!table.matches("[\\w.-]{3,255}") || !maker.exists(table)) {
-        throw new IOException(
-            "%s has items for table %s, which no schema defines; the tables are %s"
-                .formatted(files.getValue().getFirst().file(), table, schemas.keySet()));
-      }
-      report.accept("table " + table + " already exists");
     }
     String own = node == null ? UNFINISHED : ON_NODE + node;
     Deque<TableSchema> pending = new ArrayDeque<>(schemas.values());
@@ -309,7 +339,7 @@ public final class InitDirectory {
       String tag;
       try {
         described = client.describe(table);
-        tag = unfinishedTag(client, described.get("TableArn"));
+        tag = unfinishedTag(client, described);
       } catch (ApiException refused) {
         if (!awaited.contains(table) || !refused.type().equals("ResourceNotFoundException")) {
           throw refused;
@@ -320,7 +350,7 @@ public final class InitDirectory {
         continue;
       }
       if (tag == null) {
-        report.accept("table " + table + " already exists");
+        maker.keep(schema, described);
       } else if (node == null || tag.equals(own) || !tag.startsWith(ON_NODE)) {
         finish(schema, described, client, report, out);
       } else {
@@ -363,13 +393,7 @@ public final class InitDirectory {
       PrintWriter out)
       throws IOException, InterruptedException {
     String table = schema.name();
-    if (!shape(described).equals(shape(schema.request()))) {
-      throw new IOException(
-          "table "
-              + table
-              + " is unfinished and has other keys or indexes than its schema;"
-              + " start without --init and delete it");
-    }
+    TableMaker.requireShape(schema, described);
     new TableMaker(client, report).configure(schema);
     long writeUnits =
         described.get("ProvisionedThroughput").get("WriteCapacityUnits").number().longValue();
@@ -386,26 +410,6 @@ public final class InitDirectory {
     client.send("UntagResource", untag.json().getBytes(StandardCharsets.UTF_8), body -> body);
   }
 
-  /** The keys, key types and index names of a table's description or CreateTable request. */
-  private static Set<String> shape(JsonTree table) {
-    Set<String> shape = new HashSet<>();
-    for (String list :
-        List.of(
-            "KeySchema",
-            "AttributeDefinitions",
-            "LocalSecondaryIndexes",
-            "GlobalSecondaryIndexes",
-            "VectorIndexes")) {
-      for (JsonTree part : table.get(list).elements()) {
-        shape.add(
-            Stream.of("AttributeName", "KeyType", "AttributeType", "IndexName")
-                .map(member -> part.get(member).isThere() ? part.get(member).text() : "")
-                .collect(Collectors.joining(" ")));
-      }
-    }
-    return shape;
-  }
-
   private static JsonTree unfinished(TableSchema schema, String tag) {
     List<Object> tags = new ArrayList<>(schema.request().get("Tags").elements());
     tags.add(Map.of("Key", UNFINISHED_TAG, "Value", tag));
@@ -415,19 +419,14 @@ public final class InitDirectory {
   }
 
   /** The value of the tag {@value #UNFINISHED_TAG}; null if the table is finished. */
-  private static @Nullable String unfinishedTag(PatientClient client, JsonTree arn)
+  private static @Nullable String unfinishedTag(PatientClient client, JsonTree described)
       throws IOException, InterruptedException {
-    JsonTree page = new JsonTree(null);
-    do {
-      Map<String, Object> request = Map.of("ResourceArn", arn, "NextToken", page.get("NextToken"));
-      page = client.send("ListTagsOfResource", new JsonTree(request));
-      for (JsonTree tag : page.get("Tags").elements()) {
-        if (tag.get("Key").is(UNFINISHED_TAG)) {
-          return tag.get("Value").text();
-        }
-      }
-    } while (page.get("NextToken").isThere());
-    return null;
+    return new TableExtras(client, described)
+        .tags().stream()
+            .filter(tag -> tag.get("Key").is(UNFINISHED_TAG))
+            .map(tag -> tag.get("Value").text())
+            .findFirst()
+            .orElse(null);
   }
 
   private TransferProgress fill(PatientClient client, String table, PrintWriter out)

@@ -9,21 +9,23 @@ import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
 import dev.partita.client.bulk.ItemBatch;
 import dev.partita.client.bulk.PatientClient;
+import dev.partita.client.bulk.Tables;
 import dev.partita.itemfile.MalformedFileException;
 import dev.partita.itemfile.TextReader;
 import dev.partita.itemfile.UndecodableTextException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.Charset;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the items of files to a table, several batches concurrently. */
+/** Writes the items of files to a table, several batches concurrently; a key's last record wins. */
 final class TableImport {
   /** After more failed records than this, the import stops: it is probably the wrong file. */
   static final int FAILED_LINES_MAX = 1_000;
@@ -161,15 +163,17 @@ final class TableImport {
   private TargetTable target() throws IOException, InterruptedException {
     if (target == null) {
       JsonTree description = new JsonTree(null);
+      String expiryAttribute = null;
       try {
         description = client.describe(table);
+        expiryAttribute = new Tables(client).expiryAttribute(table);
       } catch (ApiException refused) {
         // Writing typed JSON needs no other permission than that for the writes.
         if (!refused.type().equals("AccessDeniedException")) {
           throw refused;
         }
       }
-      target = TargetTable.of(table, description);
+      target = TargetTable.of(table, description, expiryAttribute);
     }
     return target;
   }
@@ -183,10 +187,10 @@ final class TableImport {
     private final ExecutorService threads;
 
     /** A batch waits here until another has finished, which limits the batches in memory. */
-    private final Semaphore free = new Semaphore(parallel);
+    private final BatchWindow window = new BatchWindow(parallel);
 
     private ItemBatch<ItemLine> batch = new ItemBatch<>();
-    private boolean hasChanges;
+    private Set<ItemKey> keys = new HashSet<>();
     private long records;
 
     Batches(String file, Origin origin, Start start, ResumePoint resume, ExecutorService threads) {
@@ -209,10 +213,6 @@ final class TableImport {
             "this is part of an incremental export, and the order of the files is unknown; give"
                 + " the folders that have manifest-files.json, oldest first");
       }
-      if (origin == Origin.ONLY_FILE && !hasChanges) {
-        note("applying an incremental export; if a key has several changes, any may win");
-      }
-      hasChanges = true;
       add(new ItemLine(position, json, isDeleted));
     }
 
@@ -220,13 +220,17 @@ final class TableImport {
       if (!accepts(line.position())) {
         return;
       }
-      if (batch.isFullFor(line)) {
-        try {
+      try {
+        List<String> names = target().keys();
+        ItemKey key = ItemKey.of(line.item(), names);
+        // BatchWriteItem refuses a repeated key.
+        if (batch.isFullFor(line) || (!names.isEmpty() && keys.contains(key))) {
           flush();
-        } catch (InterruptedException interrupted) {
-          Thread.currentThread().interrupt();
-          throw new InterruptedIOException("interrupted");
         }
+        keys.add(key);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted");
       }
       batch.add(line);
       if (batch.lines().size() == 1) {
@@ -269,11 +273,13 @@ final class TableImport {
 
     void flush() throws InterruptedException {
       ItemBatch<ItemLine> full = batch;
+      Set<ItemKey> fullKeys = keys;
       batch = new ItemBatch<>();
+      keys = new HashSet<>();
       if (full.lines().isEmpty()) {
         return;
       }
-      free.acquire();
+      window.enter(fullKeys);
       threads.execute(() -> {
         try {
           if (failure.get() == null) {
@@ -283,7 +289,7 @@ final class TableImport {
         } catch (IOException | RuntimeException | InterruptedException failed) {
           failure.compareAndSet(null, failed);
         } finally {
-          free.release();
+          window.leave(fullKeys);
         }
       });
     }

@@ -1,5 +1,6 @@
 package dev.partita.cli.transfer;
 
+import dev.partita.cli.transfer.schema.Protection;
 import dev.partita.cli.transfer.schema.TableSchema;
 import dev.partita.client.ApiException;
 import dev.partita.client.JsonTree;
@@ -11,11 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Creates tables from their schemas and waits until they can be used. */
 final class TableMaker {
-  private static final String EXPIRY = "UpdateTimeToLive";
-
   private final PatientClient client;
   private final Tables tables;
   private final Consumer<String> report;
@@ -31,15 +31,64 @@ final class TableMaker {
     this.report = report;
   }
 
-  /** Creates the missing tables. Existing ones are not changed. */
+  /** Creates the missing tables, unless an existing one differs from its schema. */
   void make(List<TableSchema> schemas) throws IOException, InterruptedException {
+    List<TableSchema> missing = new ArrayList<>();
     for (TableSchema schema : schemas) {
-      if (!exists(schema.name()) && tables.create(schema.request())) {
-        configure(schema);
+      JsonTree described = tables.find(schema.name());
+      if (described.isThere()) {
+        keep(schema, described);
       } else {
-        report.accept("table " + schema.name() + " already exists");
+        missing.add(schema);
       }
     }
+    for (TableSchema schema : missing) {
+      if (tables.create(schema.request())) {
+        configure(schema);
+      } else {
+        keep(schema, tables.awaitActive(schema.name()));
+      }
+    }
+  }
+
+  /** Throws if an existing table has other keys or indexes than its schema. */
+  static void requireShape(TableSchema schema, JsonTree described) throws IOException {
+    List<SchemaDifference> differences = SchemaDifference.between(described, schema.request());
+    if (!differences.isEmpty()) {
+      throw new IOException(
+          ("table %s exists with other keys or indexes: %s; change the schema, or update or delete"
+                  + " the table")
+              .formatted(
+                  schema.name(),
+                  String.join("; ", differences.stream().map(SchemaDifference::text).toList())));
+    }
+  }
+
+  /** Accepts an existing table if it has the keys, indexes and protections of its schema. */
+  void keep(TableSchema schema, JsonTree described) throws IOException, InterruptedException {
+    requireShape(schema, described);
+    for (Protection protection : Protection.values()) {
+      if (protection.isIn(schema) && !has(described, protection, schema)) {
+        throw new IOException(
+            "table %s exists without the %s of its schema; update the table, or %s"
+                .formatted(schema.name(), protection.setting(), protection.remedy(schema.name())));
+      }
+    }
+    report.accept("table " + schema.name() + " already exists");
+  }
+
+  private boolean has(JsonTree described, Protection protection, TableSchema schema)
+      throws IOException, InterruptedException {
+    return switch (protection) {
+      case TIME_TO_LIVE ->
+          new JsonTree(schema.updates().get(protection.source()))
+              .get("TimeToLiveSpecification")
+              .get("AttributeName")
+              .is(tables.expiryAttribute(schema.name()));
+      case RECOVERY -> new TableExtras(client, described).recovery().isThere();
+      case POLICY -> new TableExtras(client, described).policy().isThere();
+      case DELETION -> described.get(protection.source()).is("true");
+    };
   }
 
   boolean exists(String table) throws IOException, InterruptedException {
@@ -48,26 +97,35 @@ final class TableMaker {
 
   /** Applies the settings that CreateTable lacks. May be repeated. */
   void configure(TableSchema schema) throws IOException, InterruptedException {
-    JsonTree arn = tables.awaitActive(schema.name()).get("TableArn");
+    JsonTree described = tables.awaitActive(schema.name());
     List<String> skipped = new ArrayList<>(schema.skipped());
     for (Map.Entry<String, JsonTree> update : schema.updates().entrySet()) {
       String operation = update.getKey();
       JsonTree request = update.getValue();
       if (operation.equals("PutResourcePolicy")) {
         Map<String, Object> members = new LinkedHashMap<>(request.members());
-        members.put("ResourceArn", arn);
+        members.put("ResourceArn", described.get("TableArn"));
         request = new JsonTree(members);
       }
       try {
         client.send(operation, request);
       } catch (ApiException refused) {
-        if (!operation.equals(EXPIRY)) {
-          skipped.add(
-              operation.replaceFirst("^(Update|Put)", "") + " (" + refused.getMessage() + ")");
-        } else if (tables.expiryAttribute(schema.name()).isEmpty()) {
+        Protection protection =
+            Stream.of(Protection.values())
+                .filter(one -> one.source().equals(operation))
+                .findFirst()
+                .orElse(null);
+        if (protection == null) {
+          skipped.add(operation.replaceFirst("^Update", "") + " (" + refused.getMessage() + ")");
+        } else if (protection != Protection.TIME_TO_LIVE || !has(described, protection, schema)) {
+          // Only UpdateTimeToLive fails if it is repeated.
           throw new IOException(
-              "table %s was made, but without time to live: %s"
-                  .formatted(schema.name(), refused.getMessage()),
+              "table %s was made, but without %s: %s; correct that, or %s"
+                  .formatted(
+                      schema.name(),
+                      protection.setting(),
+                      refused.getMessage(),
+                      protection.remedy(schema.name())),
               refused);
         }
       }

@@ -24,7 +24,16 @@ import org.jspecify.annotations.Nullable;
 record UploadRequest(JsonTree head, int fileStart) {
   private static final int HEAD_BYTES_MAX = 64 << 10;
   private static final Set<String> OF_ITEMS =
-      Set.of("Kind", "Encoding", "Table", "Format", "Delimiter", "Decimal", "Types", "Columns");
+      Set.of(
+          "Kind",
+          "Encoding",
+          "Table",
+          "TimeToLiveAttribute",
+          "Format",
+          "Delimiter",
+          "Decimal",
+          "Types",
+          "Columns");
   private static final Map<String, Set<String>> MEMBERS =
       Map.of(
           "items", OF_ITEMS,
@@ -82,19 +91,21 @@ record UploadRequest(JsonTree head, int fileStart) {
     }
   }
 
+  /** TimeToLiveAttribute is null if the user may not read it. */
   TargetTable target() throws IOException {
-    return target(head.get("Table"));
+    JsonTree expiry = head.members().getOrDefault("TimeToLiveAttribute", new JsonTree(""));
+    return target(head.get("Table"), expiry.isThere() ? expiry.text() : null);
   }
 
   /** Reads a description of a table, or a request for CreateTable. */
-  static TargetTable target(JsonTree table) throws IOException {
+  static TargetTable target(JsonTree table, @Nullable String expiryAttribute) throws IOException {
     List<JsonTree> definitions = table.get("AttributeDefinitions").elements();
     if (table.get("KeySchema").elements().isEmpty()
         || !definitions.stream()
             .allMatch(key -> key.get("AttributeType").text().matches("[SNB]"))) {
       throw new IOException("a table needs a KeySchema, and keys of the types S, N or B");
     }
-    return TargetTable.of(table.get("TableName").text(), table);
+    return TargetTable.of(table.get("TableName").text(), table, expiryAttribute);
   }
 
   ItemFile.Options options() throws IOException {

@@ -92,7 +92,7 @@ public final class Uploads {
       conversion.write(separator + "{\"Schema\":" + json(table));
       if (withItems.contains(table.name())) {
         conversion.write(",\"Items\":");
-        items(UploadRequest.target(table.request()), ItemFile.Options.DETECT);
+        items(UploadRequest.target(table.request(), ""), ItemFile.Options.DETECT);
       }
       conversion.write("}");
       separator = ",";

@@ -50,8 +50,8 @@ class ForeignItemsTest extends TransferFixture {
     assertValue("{'N':'12.5'}", "prices", "c", "price");
     assertEquals(Set.of("a", "b", "c"), items("prices").keySet());
 
-    imports(0, "prices", write("tabs", "id\tprice\na\t2.500"), "--types", "price=N");
-    assertPrinted("line 2: column price: read '2.500' with a decimal point");
+    imports(1, "prices", write("tabs", "id\tprice\na\t2.500"), "--types", "price=N");
+    assertPrinted("line 2: no item: column price: '2.500' may be 2500 or 2.500");
     imports(0, "prices", write("commas", "id,price\na,2.500"), "--types", "price=N");
     assertFalse(output.toString().contains("decimal"), output.toString());
     imports(1, "prices", write("items.json", "{'id':'a'}"), "--decimal", "comma");
@@ -85,8 +85,6 @@ class ForeignItemsTest extends TransferFixture {
     imports(1, create("marks"), write("marks.jsonl", line));
     assertPrinted("line 2: no item: $SS must contain");
     assertEquals(Map.of("a", json(EVERY_TYPE)), items("marks"));
-    exports(0, "marks", directory.resolve("plain"), "--format", "plain-json");
-    assertPrinted("--format marked-json");
 
     imports(0, "--schema", write("b.json", SCHEMA.formatted("binary", "").replace("'S'", "'B'")));
     imports(0, "binary", write("binary.jsonl", "{'id':{'$B':'AQ=='},'n':1}"));
@@ -126,8 +124,7 @@ class ForeignItemsTest extends TransferFixture {
     assertEquals(0, node.waitFor());
     imports(0, create("console-json"), directory.resolve("download.jsonl"));
     assertEquals(items("console"), items("console-json"));
-    String types = "n=N,b=B,t=BOOL,z=NULL,ss=SS,ns=NS,bs=BS,l=L,m=M";
-    imports(0, create("console-csv"), directory.resolve("download.csv"), "--types", types);
+    imports(0, create("console-csv"), directory.resolve("download.csv"));
     assertEquals(items("console"), items("console-csv"));
   }
 
@@ -157,8 +154,6 @@ class ForeignItemsTest extends TransferFixture {
     imports(1, table, write("lower", "{'id':{'s':'a'}}\n{'id':{'S':'a'},'m':{'M':{'k':1}}}"));
     assertPrinted("line 1: no item: attribute id has the unknown type 's'");
     assertPrinted("line 2: no item: attribute m.k has no type");
-    imports(1, table, write("upper", "ID,NAME\na,b"));
-    assertPrinted("'ID' differs only in case");
     imports(0, table, write("empty", "\n"));
     assertPrinted("empty: warning: the file has no items");
   }
@@ -289,21 +284,16 @@ class ForeignItemsTest extends TransferFixture {
   }
 
   @Test
-  void onlyMarkedJsonWrapsAMapThatLooksLikeAMark() throws IOException {
+  void plainJsonWrapsAMapThatLooksLikeAMark() throws IOException {
     imports(0, create("wraps"), write("item", "{'id':{'S':'a'},'m':{'M':{'$B':{'S':'x'}}}}"));
     Path file = directory.resolve("exported");
     exports(0, "wraps", file, "--format", "plain-json");
-    assertEquals(json("{'id':'a','m':{'$B':'x'}}"), json(Files.readString(file)));
-    assertPrinted("import --format plain-json");
-    exports(0, "wraps", file, "--format", "csv");
-    assertEquals("'a','{''$B'':''x''}'", Files.readAllLines(file).getLast().replace('"', '\''));
-    exports(0, "wraps", file, "--format", "marked-json");
     assertEquals(json("{'id':'a','m':{'$M':{'$B':'x'}}}"), json(Files.readString(file)));
   }
 
   @Test
-  void aDecimalSeparatorWithoutNumberColumnsGetsAWarning() throws IOException {
-    imports(0, create("decimal"), write("prices.csv", "id;price\na;1,5"), "--decimal", "comma");
+  void aDecimalSeparatorWithoutNumberColumnsIsRefused() throws IOException {
+    imports(1, create("decimal"), write("prices.csv", "id;price\na;1,5"), "--decimal", "comma");
     assertPrinted("--decimal has no effect");
   }
 }

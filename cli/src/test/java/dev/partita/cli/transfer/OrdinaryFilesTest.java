@@ -2,9 +2,11 @@ package dev.partita.cli.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.client.JsonTree;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ class OrdinaryFilesTest extends TransferFixture {
     imports(
         0, "copy", file, "--schema", write("copy.json", SCHEMA.formatted("copy", VECTOR_INDEX)));
     assertEquals(songs, items("copy"));
+    imports(0, "--schema", directory.resolve("copy.json"));
     assertFalse(output.toString().contains("warning"), output.toString());
   }
 
@@ -77,8 +80,8 @@ class OrdinaryFilesTest extends TransferFixture {
       assertPrinted("nothing was imported");
     }
     for (String heading : List.of("Dances,,", "ID,Released,Speed")) {
-      imports(0, "dances", write("titled.csv", heading + "\na,1,b"), "--columns", "id,year,tempo");
-      assertPrinted("warning: line 1 looks like a title or header");
+      imports(1, "dances", write("titled.csv", heading + "\na,1,b"), "--columns", "id,year,tempo");
+      assertPrinted("line 1: no item: the row looks like a title or header");
     }
     imports(1, "dances", write("dances.json", "{'id':'a'}"), "--columns", "id");
     assertPrinted("--columns is for CSV");
@@ -94,6 +97,7 @@ class OrdinaryFilesTest extends TransferFixture {
             "Resources: {Copy: {Type: AWS::DynamoDB::GlobalTable, Properties: "
                 + properties
                 + "}}");
+    assertThrows(IOException.class, this::init);
     write("source.json", SCHEMA.formatted("copied", ""));
     init();
     assertPrinted("skipped Copy: GlobalTableSourceArn makes it a replica");
@@ -105,7 +109,7 @@ class OrdinaryFilesTest extends TransferFixture {
   }
 
   @Test
-  void aRowOfTotalsGetsAWarning() throws Exception {
+  void aRowOfTotalsFails() throws Exception {
     create("sales");
     String rows = "id,city,price\na,Oslo,1000.05\nb,Lima,320.2\n";
     for (String totals :
@@ -114,9 +118,13 @@ class OrdinaryFilesTest extends TransferFixture {
             "Grand total:,all,'1,320.25'",
             "2 rows,,1320.25",
             "Subtotal,,1320.25\nc,Rome,1")) {
-      imports(0, "sales", write("sales.csv", rows + totals));
-      assertPrinted("warning: line 4, which starts with");
+      imports(1, "sales", write("sales.csv", rows + totals));
+      assertPrinted("line 4: no item: the row, which starts with");
     }
+    imports(1, "sales", write("typed.csv", "id (S),price (N)\na,1\nb,2\nTotal,3"));
+    assertEquals(Set.of("a", "b", "c"), items("sales").keySet());
+    imports(0, "sales", write("first.csv", "id,city,price\nTotal,,3\na,Oslo,1\nSum,Lima,"));
+    imports(0, "sales", write("counted.csv", "id,city,price\n1,Oslo,100\n2,Lima,200\n3,,300"));
     for (String item : List.of("c,Rome,1320.25", "c,,5", "Total,Paris,7\nd,Rome,1")) {
       imports(0, "sales", write("sales.csv", rows + item));
       assertFalse(output.toString().contains("warning"), output.toString());

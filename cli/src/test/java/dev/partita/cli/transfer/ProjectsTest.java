@@ -147,7 +147,7 @@ class ProjectsTest extends TransferFixture {
     write("child.yaml", CHILD);
     write("parent.yaml", PARENT);
     write("second-log.csv", "id\na");
-    init();
+    initWith(Map.of("Remote", "skip"));
     assertTables("nested-users-log", "First-Cache", "Second-Cache");
     assertEquals(1, items("second-log").size());
     assertPrinted("skipped Never: its condition No is false");

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Templates that define their tables indirectly, for {@code --schema} and {@code --init}. */
@@ -148,12 +149,12 @@ class TemplatesTest extends TransferFixture {
     write("stack.yaml", "Resources:\n  Child: {Type: AWS::CloudFormation::Stack}");
     write("beside/schema.json", SCHEMA.formatted("beside", ""));
     write("beside/data/1.csv", "id\na");
-    write("beside/more.csv", "id\nb");
+    write("beside/more.md", "");
     write("network.tf", "resource 'aws_vpc' 'main' {}");
     Files.createDirectory(directory.resolve("hollow"));
-    init();
+    initWith(Map.of("Child", "skip"));
     assertPrinted("skipped the nested stack Child");
-    assertPrinted("more.csv");
+    assertPrinted("more.md");
     assertPrinted("network.tf");
     assertPrinted("hollow");
   }

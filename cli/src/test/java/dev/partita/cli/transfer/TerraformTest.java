@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** Terraform's state, and the output of {@code terraform show -json}. */
 class TerraformTest extends TransferFixture {
+  private static final Map<String, String> ACCEPTED = Map.of("aws_dynamodb_table_item", "skip");
+
   private static final String KEYS =
       """
       'hash_key': 'id', 'range_key': 'at', 'attribute': [
@@ -72,7 +74,9 @@ class TerraformTest extends TransferFixture {
     write("terraform.tfstate", STATE);
     write("plan.json", plan("'name': 'planned'", "'arn': true"));
     write("state.json", SHOWN.formatted("values", "'name': 'shown'", KEYS, ""));
-    init();
+    imports(1, "--schema", directory.resolve("terraform.tfstate"));
+    assertPrinted("aws_dynamodb_table_item.i is of a type that is not read");
+    initWith(ACCEPTED);
     assertPrinted("table stated made, without replica\n");
     assertPrinted("skipped aws_dynamodb_table_item.i\n");
     assertPrinted("table planned made\n");
@@ -117,7 +121,7 @@ class TerraformTest extends TransferFixture {
       text.replace(at, at + random.nextInt(4), "" + "{}[]:, 7'".charAt(random.nextInt(9)));
       List<String> printed = new ArrayList<>();
       try {
-        SchemaFile.read(write("a.tfstate", text.toString()), null, Map.of(), printed::add);
+        SchemaFile.read(write("a.tfstate", text.toString()), null, ACCEPTED, printed::add);
       } catch (IOException invalid) {
         printed.add(invalid.getMessage());
         refused++;

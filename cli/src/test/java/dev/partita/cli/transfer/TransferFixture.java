@@ -114,7 +114,12 @@ abstract class TransferFixture {
   }
 
   void init() throws IOException, InterruptedException {
+    initWith(Map.of());
+  }
+
+  void initWith(Map<String, String> parameters) throws IOException, InterruptedException {
     output = new StringWriter();
-    InitDirectory.read(directory).apply(api.endpoint().address(), new PrintWriter(output, true));
+    InitDirectory.read(List.of(directory), "us-east-1", "000000000000", parameters, Map.of())
+        .apply(api.endpoint().address(), new PrintWriter(output, true));
   }
 }

@@ -16,101 +16,16 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Runs import, export, sql and the init directory against one server in this process. */
 class TransferTest extends TransferFixture {
-  private static final List<String> PIECES =
-      List.of("=", "+", "-", "@", "'", "\"", ",", ";", "\t", "\r\n", " ", "é", "😀", "a", "{", "1");
-
-  private static final List<String> NAMES = List.of("S", "$B", "$SS", "$NS", "$BS", "$M");
-
-  private static String text(Random random) {
-    StringBuilder text = new StringBuilder();
-    for (int left = random.nextInt(4); left > 0; left--) {
-      text.append(PIECES.get(random.nextInt(PIECES.size())));
-    }
-    return text.toString();
-  }
-
-  /** A typed value; {@code kinds} is 6 for those that plain JSON has, 10 for all. */
-  private static Object value(Random random, int kinds, int depth) {
-    String number =
-        random.nextLong() + "" + random.nextInt(1 << 30) + "E" + random.nextInt(-99, 90);
-    String binary = Base64.getEncoder().encodeToString(text(random).getBytes(UTF_8));
-    return switch (random.nextInt(depth > 2 ? 4 : kinds)) {
-      case 0 -> Map.of("S", text(random));
-      case 1 -> Map.of("N", number);
-      case 2 -> Map.of("BOOL", random.nextBoolean());
-      case 3 -> Map.of("NULL", true);
-      case 4 ->
-          Map.of(
-              "M",
-              Map.of(NAMES.get(random.nextInt(NAMES.size())), value(random, kinds, depth + 1)));
-      case 5 ->
-          Map.of(
-              "L",
-              IntStream.range(0, random.nextInt(3))
-                  .mapToObj(_ -> value(random, kinds, depth + 1))
-                  .toList());
-      case 6 -> Map.of("B", binary);
-      case 7 -> Map.of("SS", List.of(text(random), "other"));
-      case 8 -> Map.of("NS", List.of(number));
-      default -> Map.of("BS", List.of(binary));
-    };
-  }
-
-  @Test
-  void randomItemsSurviveExportAndImport() throws IOException {
-    long seed = Long.getLong("partita.seed", 1);
-    Random random = new Random(seed);
-    for (String format : List.of("lines", "plain-json", "marked-json", "typed-csv")) {
-      List<String> lines = new ArrayList<>();
-      for (int number = 0; number < 300; number++) {
-        Map<String, Object> item =
-            new HashMap<>(Map.of("id", Map.of("S", text(random) + number + "#")));
-        for (String name : List.of("Item", "Items", "n (N)", text(random) + "x")) {
-          item.put(name, value(random, format.equals("plain-json") ? 6 : 10, 0));
-        }
-        lines.add(new JsonTree(item).json());
-      }
-      imports(0, create("from-" + format), Files.write(directory.resolve("source"), lines));
-      Path file = directory.resolve("exported");
-      exports(0, "from-" + format, file, "--format", format);
-      String reading = format.equals("plain-json") ? format : "auto";
-      imports(0, create("to-" + format), file, "--format", reading);
-      Map<String, JsonTree> copy = items("to-" + format);
-      assertTrue(copy.size() > 250, "seed " + seed);
-      items("from-" + format).forEach((id, item) -> assertEquals(item, copy.remove(id), format));
-      assertEquals(Map.of(), copy, "seed " + seed);
-    }
-  }
-
-  @Test
-  void noCellIsAFormula() throws IOException {
-    String item = "{'id':'=1+1','@a':' -2','n':-3,'s':'x;=1','m':{'k':[1]},'z':null}";
-    imports(0, create("formulas"), write("formulas.json", item));
-    Path file = directory.resolve("formulas.csv");
-    exports(0, "formulas", file, "--format", "csv");
-    assertEquals(
-        """
-        "id","'@a","m","n","s","z"\r
-        "'=1+1","' -2","{""k"":[1]}","-3","x;=1",\r
-        """,
-        Files.readString(file));
-  }
-
   @Test
   void aTerminalGetsEscapesAndAPipeGetsTheText() throws IOException {
     imports(0, create("shown"), write("shown.json", "{'id':'\\u001b[31m\\u009b\\n\\u202e'}"));
@@ -250,7 +165,7 @@ class TransferTest extends TransferFixture {
   }
 
   @Test
-  void aResourcePolicyIsAppliedOrNamed() throws IOException {
+  void aResourcePolicyIsAppliedOrFails() throws IOException {
     String policy =
         ",'ResourcePolicy':{'PolicyDocument':{'Version':'2012-10-17','Statement':[{'Effect':'%s',"
             + "'Principal':{'AWS':'arn:aws:iam::000000000000:root'},'Action':'dynamodb:GetItem',"
@@ -260,8 +175,9 @@ class TransferTest extends TransferFixture {
     byte[] request = new JsonTree(Map.of("ResourceArn", arn)).json().getBytes(UTF_8);
     String stored = api.send("GetResourcePolicy", request).orThrow().get("Policy").text();
     assertTrue(stored.contains("dynamodb:GetItem"), stored);
-    imports(0, "--schema", write("b.json", SCHEMA.formatted("open", policy.formatted("Maybe"))));
-    assertPrinted("table open made, without ResourcePolicy (");
+    imports(1, "--schema", write("b.json", SCHEMA.formatted("open", policy.formatted("Maybe"))));
+    assertPrinted("table open was made, but without ResourcePolicy: ");
+    imports(1, "--schema", directory.resolve("b.json"));
   }
 
   @Test
@@ -278,7 +194,7 @@ class TransferTest extends TransferFixture {
 
   @Test
   void initRefusesAnUnfinishedTableWhoseSchemaChanged() throws Exception {
-    write("tables.json", SCHEMA.formatted("things", "").replace("'id'", "'Id'"));
+    write("tables.json", SCHEMA.formatted("things", "").replace("'id'", "'key'"));
     write("things.csv", "id\na");
     assertThrows(IOException.class, this::init);
     write("tables.json", SCHEMA.formatted("things", ""));

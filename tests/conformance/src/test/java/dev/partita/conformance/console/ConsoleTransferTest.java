@@ -176,6 +176,25 @@ class ConsoleTransferTest {
   }
 
   @Test
+  void theLastRecordOfAKeyWinsAndTheTimeToLiveIsANumber() {
+    create("Fixed");
+    page.call(
+        "UpdateTimeToLive",
+        "{'TableName':'Fixed','TimeToLiveSpecification':{'AttributeName':'until','Enabled':true}}");
+    String csv =
+        IntStream.range(0, 50)
+            .mapToObj(row -> row % 25 + "," + (9_000_000_000L + row) + "\n")
+            .collect(Collectors.joining("", "id,until\n", ""));
+    // The first batch is retried after the second would have been written.
+    throttle("Fixed", 1);
+    page.go("/tables/Fixed/transfer").click("Upload items");
+    choose("fixed.csv", csv).see("The last record of a key wins");
+    page.click("Upload").see("Wrote 50 of 50 records").submit("Close");
+    JsonNode item = page.call("GetItem", "{'TableName':'Fixed','Key':{'id':{'N':'1'}}}");
+    assertEquals("9000000026", item.at("/Item/until/N").asText());
+  }
+
+  @Test
   void previewsCsvAndReportsWhatIsLeftOut() {
     create("Prices");
     String csv = "id;name;price\n1;<b>Café</b>;1,5\n2;Tea;x\n3;Pot;2\n3;Pan;3\n;Keyless;4\n";

@@ -146,7 +146,8 @@ final class ItemScreens {
     page.fill("Consistency", "strong").click("Query").fill("Partition key pk", MARKUP).click("Run");
     page.see("1 returned").click("Download").submit("Download");
     assertEquals(
-        "\"pk\",\"sk\",\"%s\",\"'@name\"\r\n\"%s\",\"'=1+1\",-5,\"' +x;'=1,\"\"y\"\"\"\r\n"
+        ("\"pk (S)\",\"sk (S)\",\"%s (N)\",\"'@name (S)\"\r\n"
+                + "\"%s\",\"'=1+1\",-5,\"' +x;'=1,\"\"y\"\"\"\r\n")
             .formatted(MARKUP, MARKUP),
         page.downloaded(table + ".csv"));
   }

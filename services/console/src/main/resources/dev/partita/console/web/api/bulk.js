@@ -1,6 +1,7 @@
 // Writes and deletes many items.
 
 import { keyNames } from '../data/schema.js';
+import { attribute } from '../data/values.js';
 import { isError, pause } from './client.js';
 
 const PARALLEL = 4;
@@ -90,27 +91,51 @@ function* batches(records) {
 /** @param {FileRecord} record */
 const requestOf = ({ Item, Key }) => (Key ? { DeleteRequest: { Key } } : { PutRequest: { Item } });
 
+/** Equal for all spellings of a key, and for a few different numbers. @param {Value | undefined} value */
+function canonical(value) {
+  if (!value || typeof value !== 'object') return null;
+  if ('N' in value) return Number(value.N);
+  return 'B' in value ? String(value.B).replaceAll('=', '') : value;
+}
+
+/** The first record of each key, then the second of each, and so on. @param {FileRecord[]} records @param {string[]} keys */
+function rounds(records, keys) {
+  /** @type {FileRecord[][]} */
+  const all = [];
+  const counts = new Map();
+  for (const record of records) {
+    const item = record.Item ?? record.Key;
+    const key = JSON.stringify(keys.map((name) => canonical(attribute(item, name))));
+    const round = counts.get(key) ?? 0;
+    counts.set(key, round + 1);
+    (all[round] ??= []).push(record);
+  }
+  return all;
+}
+
 /**
- * Writes records. An invalid one does not prevent the others.
+ * Writes records. The last one of a key wins, and an invalid one does not prevent the others.
  *
- * @param {Api} api @param {Task} task @param {string} table @param {FileRecord[]} records
+ * @param {Api} api @param {Task} task @param {Table} table @param {FileRecord[]} records
  * @param {Tally} tally
  */
-export function writeRecords(api, task, table, records, tally) {
+export async function writeRecords(api, task, table, records, tally) {
   /** @param {FileRecord[]} batch @param {Task} part */
   async function write(batch, part) {
     try {
-      await sendBatch(api, part, table, batch.map(requestOf), tally.written);
+      await sendBatch(api, part, table.TableName, batch.map(requestOf), tally.written);
     } catch (error) {
       if (!isError(error, 'ValidationException') && !isError(error, 'SerializationException')) {
         throw error;
       }
-      // One item is invalid, or two have the same key.
+      // One item is invalid.
       if (batch.length === 1) tally.rejected(batch[0], /** @type {Error} */ (error).message);
       else for (const record of batch) await write([record], part);
     }
   }
-  return inParallel(batches(records), task, write);
+  for (const round of rounds(records, keyNames(table))) {
+    await inParallel(batches(round), task, write);
+  }
 }
 
 /**

@@ -54,7 +54,7 @@ const convert = async (api, head, file) =>
  * @param {Api} api
  * @param {File} file
  * @param {Table} table
- * @param {{Format: string, Encoding: string, Delimiter: string, Decimal: string, Types: string[], Columns: string[]}} options
+ * @param {{TimeToLiveAttribute: string | null, Format: string, Encoding: string, Delimiter: string, Decimal: string, Types: string[], Columns: string[]}} options
  * @returns {Promise<FileItems>}
  */
 export function readItems(api, file, table, options) {

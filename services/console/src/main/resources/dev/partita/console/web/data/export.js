@@ -1,6 +1,6 @@
 // Items as files, and requests as commands of the AWS CLI.
 
-import { attribute, plainLine, valueText } from './values.js';
+import { attribute, plainLine, typeOf } from './values.js';
 
 /** The attribute names of `items`: `first`, then the most frequent. @param {Item[]} items @param {string[]} first */
 export function columnsOf(items, first) {
@@ -13,30 +13,63 @@ export function columnsOf(items, first) {
   return [...new Set([...first, ...byCount.map(([name]) => name)])];
 }
 
-/** A leading apostrophe stops spreadsheets from evaluating text as a formula. @param {string} text */
-function csvText(text) {
-  const isFormula = /^[\t\r\n]|^[\s\p{C}]*[=+\-@＝＋－＠]/u.test(text);
+// An apostrophe keeps text text in a spreadsheet. The import removes it where the same patterns
+// match: see TextGuard.java.
+const FORMULA = String.raw`[\t\r\n]|[\p{Z}\p{C}]*[=+\-@＝＋－＠]`;
+const NUMBER = '[ .,]*[0-9][0-9 .,]*(e[+-]?[0-9]+ *|e[+-]?[0-9]+% *|% *)?';
+const TOTALS =
+  ' *((grand|sub)[ -]?)?(totals?|sum|summe|gesamt(summe|ergebnis)?|totale|totaal|suma|somme|合計|合计|итого)( general| général)? *(: *)?';
+const MISREAD_NAME = new RegExp(`^'*(?!')($| |${FORMULA})`, 'u');
+const MISREAD_VALUE = new RegExp(
+  String.raw`^'*(?!')($|${FORMULA}|${NUMBER}$|${TOTALS}$|.* \(S\)$)`,
+  'isu',
+);
+
+/** @param {string} text @param {RegExp} misread */
+function guarded(text, misread) {
   // A spreadsheet that expects another separator ignores the quotes and starts a cell there.
-  const guarded = text.replace(/[;\t\r\n](?=[ "]*[=+\-@])/g, "$&'");
-  return `"${isFormula ? "'" : ''}${guarded.replaceAll('"', '""')}"`;
+  const inner = text.replace(/[;\t\r\n](?='*[ "]*[=+\-@])/g, "$&'");
+  return misread.test(inner) ? `'${inner}` : inner;
+}
+
+/** @param {string} text */
+const csvText = (text) => `"${text.replaceAll('"', '""')}"`;
+
+/** @param {Value} value */
+function csvCell(value) {
+  const content = Object.values(value)[0];
+  if ('N' in value || typeof content === 'boolean') return String(content);
+  const text = typeof content === 'string' ? content : JSON.stringify(content);
+  return csvText(guarded(text, MISREAD_VALUE));
 }
 
 const CSV_CELLS_MAX = 20_000_000;
 
-/** @param {Item[]} items @param {string[]} keys */
+/** A column for each attribute and type, like `partita export`. @param {Item[]} items @param {string[]} keys */
 export function csv(items, keys) {
-  const columns = columnsOf(items, keys);
+  /** @type {Map<string, Set<string>>} */
+  const types = new Map();
+  for (const item of items) {
+    for (const [name, value] of Object.entries(item)) {
+      types.set(name, (types.get(name) ?? new Set()).add(typeOf(value)));
+    }
+  }
+  const columns = columnsOf(items, keys).flatMap((name) =>
+    [...(types.get(name) ?? [''])].toSorted().map((type) => ({ name, type })),
+  );
   if (columns.length * items.length > CSV_CELLS_MAX) {
     throw new Error('These items have too many different attributes for CSV. Choose JSON.');
   }
+  const header = columns.map(({ name, type }) =>
+    csvText(guarded(name, MISREAD_NAME) + (type && ` (${type})`)),
+  );
   const rows = items.map((item) =>
-    columns.map((name) => {
+    columns.map(({ name, type }) => {
       const value = attribute(item, name);
-      if (!value) return '';
-      return 'N' in value ? value.N : csvText(valueText(value));
+      return value && typeOf(value) === type ? csvCell(value) : '';
     }),
   );
-  return [columns.map(csvText), ...rows].map((row) => `${row.join(',')}\r\n`).join('');
+  return [header, ...rows].map((row) => `${row.join(',')}\r\n`).join('');
 }
 
 /** One item per line. @param {Item[]} items @param {boolean} typed */

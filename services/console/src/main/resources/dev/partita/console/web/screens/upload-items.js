@@ -3,6 +3,7 @@
 import { h } from 'preact';
 import { useState } from 'preact/hooks';
 import { writeRecords } from '../api/bulk.js';
+import { isError } from '../api/client.js';
 import { readItems } from '../api/convert.js';
 import { columnsOf } from '../data/export.js';
 import { keyNames } from '../data/schema.js';
@@ -15,6 +16,7 @@ import { counted, number, shortened } from '../ui/format.js';
 import { useApi, useForm, useLoad } from '../ui/hooks.js';
 import { remarks, startJob } from '../ui/job.js';
 import { errorBox, listing, loaded, note } from '../ui/layout.js';
+import { timeToLiveOf } from '../ui/time-to-live.js';
 
 const PREVIEW_ROWS = 5;
 const PREVIEW_COLUMNS = 12;
@@ -31,7 +33,7 @@ export const omissions = ({ InvalidCount, Invalid, Unreadable }) => [
 /**
  * Writes the records of a file and reports how many.
  *
- * @param {Api} api @param {import('../ui/job.js').Job} job @param {string} table
+ * @param {Api} api @param {import('../ui/job.js').Job} job @param {Table} table
  * @param {FileItems} items
  */
 export async function writeItems(api, job, table, items) {
@@ -40,7 +42,7 @@ export async function writeItems(api, job, table, items) {
   /** @param {number} more */
   function written(more) {
     count += more;
-    job.progress(`Wrote ${number(count)} of ${total} to ${table}.`);
+    job.progress(`Wrote ${number(count)} of ${total} to ${table.TableName}.`);
   }
   written(0);
   omissions(items).forEach((text) => job.problem(text));
@@ -89,7 +91,7 @@ function preview(table, items) {
   const repeats = repeated(Records, keys);
   if (repeats.length > 0) {
     left.push(
-      `With the key of an earlier record: ${counted(repeats.length, 'record')}, first in ${repeats[0].At}. Only one record per key remains.`,
+      `With the key of an earlier record: ${counted(repeats.length, 'record')}, first in ${repeats[0].At}. The last record of a key wins.`,
     );
   }
   /** @type {import('../ui/layout.js').Column<number>[]} */
@@ -128,7 +130,6 @@ const optionFields = (bind) => [
     selectField('Format', bind('format'), [
       ['auto', 'Detect'],
       ['lines', 'JSON'],
-      ['plain-json', 'JSON without types or marks'],
       ['csv', 'CSV'],
       ['ion', 'Ion'],
     ]),
@@ -163,6 +164,13 @@ const optionFields = (bind) => [
     }),
 ];
 
+/** Null if the user may not read it. @param {Api} api @param {Table} table */
+const expiryAttribute = (api, table) =>
+  timeToLiveOf(api, table.TableName).catch((error) => {
+    if (isError(error, 'AccessDeniedException')) return null;
+    throw error;
+  });
+
 const NO_CSV_OPTIONS = { delimiter: '', decimal: '', types: '', columns: '' };
 
 /** @param {string} format */
@@ -179,6 +187,7 @@ export function UploadItems({ table, changed, close }) {
     async () =>
       file &&
       readItems(api, file, table, {
+        TimeToLiveAttribute: await expiryAttribute(api, table),
         Format: values.format,
         Encoding: values.encoding.trim(),
         Delimiter: csv.delimiter,
@@ -190,12 +199,7 @@ export function UploadItems({ table, changed, close }) {
   );
   const ready = values === form.values && items.data?.Records.length ? items.data : undefined;
   const submit = () =>
-    ready &&
-    startJob(
-      `Upload ${file?.name}`,
-      (job) => writeItems(api, job, table.TableName, ready),
-      changed,
-    );
+    ready && startJob(`Upload ${file?.name}`, (job) => writeItems(api, job, table, ready), changed);
   return h(
     FormDialog,
     { title: 'Upload items', verb: 'Upload', submit, close, wide: true, disabled: !ready },

@@ -39,7 +39,7 @@ async function createTables(api, job, { Tables }) {
     await configure(api, job, Schema, job.problem);
     /** @param {string} text */
     const progress = (text) => job.progress(`${status()} ${text}`);
-    if (Items) await writeItems(api, { ...job, progress }, name, Items);
+    if (Items) await writeItems(api, { ...job, progress }, Schema.Request, Items);
     job.progress(status());
   }
 }

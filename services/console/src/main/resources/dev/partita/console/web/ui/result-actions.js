@@ -188,6 +188,6 @@ export function DownloadDialog({ name, items, keys, pages, close }) {
         ['all', 'All pages of the result'],
       ]),
     values.format === 'csv' &&
-      note('Text that a spreadsheet would run as a formula gets a leading apostrophe.'),
+      note('Text like a formula or a number gets a leading apostrophe, which an upload removes.'),
   );
 }

@@ -11,9 +11,6 @@ import java.util.regex.Pattern;
 
 /** Converts between attribute values and the cells of CSV. */
 final class CsvCells {
-  /** The signs with which spreadsheets start a formula, also in their full-width forms. */
-  private static final String FORMULA_SIGNS = "=+-@\uFF1D\uFF0B\uFF0D\uFF20";
-
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?([0-9]++\\.?[0-9]*+|\\.[0-9]++)([eE][+-]?[0-9]++)?");
 
@@ -21,48 +18,14 @@ final class CsvCells {
 
   private CsvCells() {}
 
-  /**
-   * Puts an apostrophe before text that a spreadsheet would evaluate.
-   *
-   * @param reversible whether {@link #unguarded} must restore any text, even the empty one
-   */
-  static String guarded(String text, boolean reversible) {
-    return isFormula(text) || (reversible && needsGuard(text)) ? "'" + text : text;
-  }
-
-  static String unguarded(String cell) {
-    return cell.startsWith("'") && needsGuard(cell) ? cell.substring(1) : cell;
-  }
-
-  private static boolean needsGuard(String text) {
-    int start = 0;
-    while (text.startsWith("'", start)) {
-      start++;
-    }
-    return start == text.length() || isFormula(text.substring(start));
-  }
-
-  private static boolean isFormula(String text) {
-    String stripped = text.stripLeading();
-    return text.startsWith("\t")
-        || text.startsWith("\r")
-        || (!stripped.isEmpty() && FORMULA_SIGNS.indexOf(stripped.charAt(0)) >= 0);
-  }
-
-  /**
-   * The cell for a value.
-   *
-   * @param typed whether the header names the type, so that the value can be restored exactly
-   */
-  static String cell(JsonTree value, boolean typed) {
+  /** The cell for a value, in a column whose header names its type. */
+  static String cell(JsonTree value) {
     ValueType type = PlainJson.typeOf(value);
     JsonTree content = value.get(type.name());
     return switch (type) {
-      case S, B -> guarded(content.text(), typed);
-      case N, BOOL -> content.text();
-      case NULL -> typed ? "true" : "";
-      case M, L, SS, NS, BS ->
-          (typed ? content : PlainJson.plain(value, (_, plain) -> plain)).json();
+      case S, B -> TextGuard.guardValue(content.text());
+      case N, BOOL, NULL -> content.text();
+      case M, L, SS, NS, BS -> TextGuard.guardValue(content.json());
     };
   }
 
@@ -121,9 +84,7 @@ final class CsvCells {
   }
 
   private static List<JsonTree> list(List<JsonTree> elements) throws SyntaxException {
-    return PlainJson.areTyped(elements)
-        ? elements
-        : PlainJson.typedElements(elements, /* hasMarks= */ true);
+    return PlainJson.areTyped(elements) ? elements : PlainJson.typedElements(elements);
   }
 
   /** The AWS console writes sets in braces, and Partita's with a mark. */

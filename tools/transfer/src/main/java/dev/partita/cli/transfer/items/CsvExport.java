@@ -27,15 +27,15 @@ final class CsvExport implements ItemWriter {
 
   private final OutputStream out;
   private final List<String> keys;
-  private final boolean typed;
+  private final char delimiter;
   private final FileChannel spool;
   private final Writer spooled;
   private final Set<Column> columns = new HashSet<>();
 
-  CsvExport(OutputStream out, TargetTable table, boolean typed, Path scratch) throws IOException {
+  CsvExport(OutputStream out, TargetTable table, char delimiter, Path scratch) throws IOException {
     this.out = out;
     this.keys = table.keys();
-    this.typed = typed;
+    this.delimiter = delimiter;
     this.spool =
         FileChannel.open(
             Files.createTempFile(scratch, ".partita-export", ".tmp"),
@@ -43,13 +43,13 @@ final class CsvExport implements ItemWriter {
             StandardOpenOption.WRITE,
             StandardOpenOption.DELETE_ON_CLOSE);
     this.spooled = Channels.newWriter(spool, StandardCharsets.UTF_8);
-    keys.forEach(key -> columns.add(new Column(key, typed ? table.types().get(key) : null)));
+    keys.forEach(key -> columns.add(new Column(key, table.types().get(key))));
   }
 
   @Override
   public synchronized int write(JsonTree item) throws IOException {
     for (Map.Entry<String, JsonTree> attribute : item.members().entrySet()) {
-      ValueType type = typed ? PlainJson.typeOf(attribute.getValue()) : null;
+      ValueType type = PlainJson.typeOf(attribute.getValue());
       if (columns.add(new Column(attribute.getKey(), type)) && columns.size() > COLUMNS_MAX) {
         throw new IOException("the table needs more than " + COLUMNS_MAX + " columns; use JSON");
       }
@@ -84,12 +84,18 @@ final class CsvExport implements ItemWriter {
   }
 
   private String title(Column column) {
-    return CsvCells.guarded(column.name(), typed) + (typed ? " (" + column.type() + ")" : "");
+    return TextGuard.guardName(column.name()) + " (" + column.type() + ")";
   }
 
   private String cell(JsonTree value, Column column) {
-    boolean belongs = value.isThere() && (!typed || PlainJson.typeOf(value) == column.type());
-    return belongs ? CsvCells.cell(value, typed) : "";
+    if (!value.isThere() || PlainJson.typeOf(value) != column.type()) {
+      return "";
+    }
+    String cell = CsvCells.cell(value);
+    // The import refuses 1.234 unless commas are the delimiter.
+    boolean isAmbiguous =
+        delimiter != ',' && column.type() == ValueType.N && DecimalSeparator.isAmbiguous(cell);
+    return isAmbiguous ? cell + "0" : cell;
   }
 
   /** Quotes every value, so that no other delimiter inside it starts a cell. */
@@ -97,7 +103,7 @@ final class CsvExport implements ItemWriter {
     String row =
         cells
             .map(cell -> cell.isEmpty() ? "" : '"' + cell.replace("\"", "\"\"") + '"')
-            .collect(Collectors.joining(",", "", "\r\n"));
+            .collect(Collectors.joining(String.valueOf(delimiter), "", "\r\n"));
     out.write(row.getBytes(StandardCharsets.UTF_8));
   }
 

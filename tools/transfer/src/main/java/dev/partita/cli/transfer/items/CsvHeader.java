@@ -5,12 +5,15 @@ import dev.partita.itemfile.MalformedFileException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param line on which it starts, from 1; 0 if the user gave it
  * @param padded whether a space follows each delimiter
- * @param typed whether the key's column is named like {@code id (S)}; only then is such an ending a
- *     type in the other columns too
+ * @param titles the cells as the file has them
  */
-record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<Column> columns) {
+record CsvHeader(
+    char delimiter, long line, boolean padded, List<String> titles, List<Column> columns) {
   private static final String DELIMITERS = ",;\t|";
   private static final int TITLE_LINES_MAX = 50;
-  private static final Pattern TYPED = Pattern.compile("(?s)(.+) \\(([A-Z]{1,4})\\)");
+
+  /** Also with full-width parentheses. */
+  private static final Pattern TYPED =
+      Pattern.compile("(?s)(.+?)(?: \\(| ?\uFF08)([A-Z]{1,4})[)\uFF09]");
+
+  private static final Pattern SPACES = Pattern.compile("(?U)\\s");
 
   /** A column; its name is empty if the header has none for it. */
   record Column(String name, @Nullable ValueType type) {}
@@ -33,14 +41,17 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
    * Finds the header and the delimiter.
    *
    * @param start the beginning of the file
+   * @param expected the delimiter that the file's name suggests
    * @throws MalformedFileException if there is no header, or more than one reading of it
    */
-  static CsvHeader find(String start, TargetTable target, @Nullable Character delimiter)
+  static CsvHeader find(
+      String start, TargetTable target, @Nullable Character delimiter, char expected)
       throws IOException {
-    List<CsvHeader> candidates = new ArrayList<>();
+    CsvHeader titleOrHeader = null;
     int offset = 0;
     // A title need not be valid CSV, so each line is tried on its own.
     for (int line = 1; line <= TITLE_LINES_MAX && offset < start.length(); line++) {
+      List<CsvHeader> candidates = new ArrayList<>();
       for (char candidate : (delimiter == null ? DELIMITERS : "" + delimiter).toCharArray()) {
         CsvHeader header = parse(start.substring(offset), candidate, line, target);
         if (header != null) {
@@ -48,19 +59,25 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
         }
       }
       if (!candidates.isEmpty()) {
-        return choose(candidates).validated(target);
+        CsvHeader header = choose(candidates, expected);
+        if (!header.mayBeTitle(target)) {
+          return header.validated(target);
+        }
+        titleOrHeader = titleOrHeader == null ? header : titleOrHeader;
       }
       offset = nextLine(start, offset);
+    }
+    if (titleOrHeader != null) {
+      return titleOrHeader.validated(target);
     }
     throw new MalformedFileException(
         ("the file is neither JSON nor CSV with a column for the key %s of table %s; check the"
                 + " header and --delimiter, or name the columns of a file without a header with"
-                + " import --columns; the file starts with %s%s")
+                + " import --columns; the file starts with %s")
             .formatted(
                 target.keys().getFirst(),
                 target.name(),
-                CsvCells.excerpt(start.strip().lines().findFirst().orElse("")),
-                otherCase(start.strip().lines().findFirst().orElse(""), target.keys().getFirst())));
+                CsvCells.excerpt(start.strip().lines().findFirst().orElse(""))));
   }
 
   /**
@@ -96,15 +113,14 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     return candidates.getFirst().validated(target);
   }
 
-  /** A remark if {@code text} has the name in another case; otherwise empty. */
-  private static String otherCase(String text, String name) {
-    return Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(name) + "(?!\\w)")
-        .matcher(text)
-        .results()
-        .filter(found -> !found.group().equals(name))
-        .map(found -> "; '" + found.group() + "' differs only in case")
-        .findFirst()
-        .orElse("");
+  /** A line with nothing but {@code Customer} may be the title above a column {@code customer}. */
+  private boolean mayBeTitle(TargetTable target) {
+    List<Column> named =
+        titles.stream()
+            .filter(title -> !title.isBlank())
+            .map(title -> column(title, padded))
+            .toList();
+    return named.size() == 1 && !target.isPartitionKey(named.getFirst().name);
   }
 
   private static int nextLine(String text, int offset) {
@@ -115,15 +131,19 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     return end + (text.startsWith("\r\n", end) ? 2 : 1);
   }
 
-  private static CsvHeader choose(List<CsvHeader> candidates) throws MalformedFileException {
+  private static CsvHeader choose(List<CsvHeader> candidates, char expected)
+      throws MalformedFileException {
+    CsvHeader widest =
+        Collections.max(
+            candidates,
+            Comparator.<CsvHeader>comparingInt(header -> header.columns.size())
+                .thenComparing(header -> header.delimiter == expected));
     if (candidates.stream().filter(header -> header.columns.size() > 1).count() > 1) {
       throw new MalformedFileException(
           "line %d: the header can be split at several characters; give --delimiter"
               .formatted(candidates.getFirst().line));
     }
-    return candidates.stream()
-        .max(Comparator.comparingInt(header -> header.columns.size()))
-        .orElseThrow();
+    return widest;
   }
 
   private static @Nullable CsvHeader parse(
@@ -140,17 +160,54 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
   /** Null if no cell names the partition key. */
   private static @Nullable CsvHeader of(
       List<String> cells, char delimiter, long line, boolean padded, TargetTable target) {
-    for (boolean typed : new boolean[] {false, true}) {
-      List<Column> columns = cells.stream().map(cell -> column(cell, typed, padded)).toList();
-      if (columns.stream().anyMatch(column -> target.isPartitionKey(column.name))) {
-        return new CsvHeader(delimiter, line, padded, typed, columns);
-      }
+    List<Column> columns =
+        new ArrayList<>(cells.stream().map(cell -> column(cell, padded)).toList());
+    String partitionKey = folded(target.keys().getFirst());
+    if (IntStream.range(0, cells.size())
+        .noneMatch(index -> resembles(cells.get(index), columns.get(index), partitionKey))) {
+      return null;
     }
-    return null;
+    for (String attribute : target.types().keySet()) {
+      adoptName(attribute, cells, columns, target);
+    }
+    return new CsvHeader(delimiter, line, padded, cells, columns);
   }
 
-  private static List<String> firstRow(String text, char delimiter, boolean padded)
-      throws IOException {
+  /**
+   * Gives an attribute of the table to the only column that differs from it in case or spaces. A
+   * typed column may be an export's, whose names are exact, so it only becomes the primary key.
+   */
+  private static void adoptName(
+      String attribute, List<String> cells, List<Column> columns, TargetTable target) {
+    if (columns.stream().anyMatch(column -> column.name.equals(attribute))) {
+      return;
+    }
+    String folded = folded(attribute);
+    int[] matches =
+        IntStream.range(0, cells.size())
+            .filter(index -> resembles(cells.get(index), columns.get(index), folded))
+            .filter(index -> !target.types().containsKey(columns.get(index).name))
+            .filter(index -> columns.get(index).type == null || target.keys().contains(attribute))
+            .toArray();
+    long rivals =
+        target.types().keySet().stream().filter(name -> folded(name).equals(folded)).count();
+    if (matches.length == 1 && rivals == 1) {
+      Column column = columns.get(matches[0]);
+      boolean hasType = folded(column.name).equals(folded);
+      columns.set(matches[0], new Column(attribute, hasType ? column.type : null));
+    }
+  }
+
+  /** The whole cell counts too, because an attribute's name may end like a type. */
+  private static boolean resembles(String cell, Column column, String folded) {
+    return folded(column.name).equals(folded) || folded(cell).equals(folded);
+  }
+
+  private static String folded(String name) {
+    return SPACES.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
+  }
+
+  static List<String> firstRow(String text, char delimiter, boolean padded) throws IOException {
     CsvRows rows = new CsvRows(new StringReader(text), delimiter, Records.SIZE_MAX, padded);
     try {
       List<String> row = rows.next();
@@ -160,10 +217,10 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     }
   }
 
-  private static Column column(String cell, boolean typed, boolean padded) {
+  private static Column column(String cell, boolean padded) {
     Matcher matcher = TYPED.matcher(padded ? cell.strip() : cell.stripTrailing());
-    return typed && matcher.matches() && ValueType.isName(matcher.group(2))
-        ? new Column(CsvCells.unguarded(matcher.group(1)), ValueType.valueOf(matcher.group(2)))
+    return matcher.matches() && ValueType.isName(matcher.group(2))
+        ? new Column(TextGuard.unguardName(matcher.group(1)), ValueType.valueOf(matcher.group(2)))
         : new Column(cell.strip(), null);
   }
 
@@ -190,8 +247,7 @@ record CsvHeader(char delimiter, long line, boolean padded, boolean typed, List<
     List<String> names = columns.stream().map(Column::name).toList();
     if (!names.contains(name)) {
       throw new MalformedFileException(
-          "%s has no column for %s %s, only %s%s"
-              .formatted(place(), source, name, names, otherCase(names.toString(), name)));
+          "%s has no column for %s %s, only %s".formatted(place(), source, name, names));
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,16 @@ final class CsvItems {
   /** The columns whose type nobody has declared. */
   private final Set<String> untyped = new HashSet<>();
 
+  /** The columns that {@code --types} names. */
+  private final Set<String> optionTyped;
+
   private final TypeHints hints = new TypeHints();
-  private final Set<String> ambiguous = new HashSet<>();
+  private final TotalRows totals;
+
+  /** A row that is an item only if another one follows. */
+  private @Nullable Row held;
+
+  private record Row(List<String> cells, Position position) {}
 
   private CsvItems(CsvHeader header, TargetTable target, ItemFile.Options options, Records records)
       throws MalformedFileException {
@@ -34,6 +43,7 @@ final class CsvItems {
     this.decimal = options.decimal();
     this.records = records;
     Map<String, ValueType> given = options.types();
+    this.optionTyped = given.keySet();
     for (String name : given.keySet()) {
       header.require(name, "--types");
     }
@@ -47,6 +57,15 @@ final class CsvItems {
       }
       types.add(type == null ? ValueType.S : type);
     }
+    if (!target.knowsExpiry() && untyped.stream().anyMatch(name -> !name.isEmpty())) {
+      throw new MalformedFileException(
+          "reading CSV requires permission for DescribeTimeToLive, or a type for each column");
+    }
+    if (decimal != null && !types.contains(ValueType.N)) {
+      throw new MalformedFileException(
+          "--decimal has no effect; name the numbers with --types NAME=N");
+    }
+    this.totals = new TotalRows(types.size(), header.columns().getFirst().type() != null);
   }
 
   static void read(TextReader text, TargetTable target, ItemFile.Options options, Records records)
@@ -58,19 +77,17 @@ final class CsvItems {
     }
     CsvHeader header =
         options.columns().isEmpty()
-            ? CsvHeader.find(start, target, options.delimiter())
+            ? CsvHeader.find(
+                start, target, options.delimiter(), FileName.of(text.name()).delimiter())
             : CsvHeader.given(options.columns(), start, target, options.delimiter());
     CsvItems items = new CsvItems(header, target, options, records);
-    if (options.decimal() != null && !items.types.contains(ValueType.N)) {
-      records.sink().note("warning: --decimal has no effect; name the numbers with --types NAME=N");
-    }
-    boolean hasTitle = false;
-    for (int line = 1; line < header.line(); line++) {
-      String skipped = text.readLine(Records.SIZE_MAX);
-      hasTitle |= skipped != null && !skipped.isBlank();
-    }
-    if (hasTitle) {
-      records.sink().note("skipped the lines above the header in line " + header.line());
+    items.skipTitle(text);
+    for (int index = 0; index < header.columns().size(); index++) {
+      String name = header.columns().get(index).name();
+      String title = header.titles().get(index).strip();
+      if (target.types().containsKey(name) && !title.contains(name)) {
+        records.sink().note("read the column %s as %s".formatted(CsvCells.excerpt(title), name));
+      }
     }
     try {
       items.readRows(text, options.columns());
@@ -79,41 +96,77 @@ final class CsvItems {
     }
   }
 
+  private void skipTitle(TextReader text) throws IOException {
+    boolean hasTitle = false;
+    String last = "";
+    for (int line = 1; line < header.line(); line++) {
+      last = Objects.requireNonNullElse(text.readLine(Records.SIZE_MAX), "");
+      hasTitle |= !last.isBlank();
+    }
+    List<String> cells = CsvHeader.firstRow(last, header.delimiter(), header.padded());
+    if (types.size() > 1
+        && cells.size() == types.size()
+        && cells.stream().noneMatch(String::isBlank)) {
+      throw new MalformedFileException(
+          ("line %d looks like a record, but is above the header; move the header to the top, or"
+                  + " put an empty line between a title and the header")
+              .formatted(header.line() - 1));
+    }
+    if (hasTitle) {
+      records.sink().note("skipped the lines above the header in line " + header.line());
+    }
+  }
+
   private void readRows(TextReader text, List<String> given) throws IOException {
     CsvRows rows = new CsvRows(text, header.delimiter(), Records.SIZE_MAX, header.padded());
     List<String> names = given.isEmpty() ? rows.next() : given;
-    TotalRows totals = new TotalRows(types.size(), records.sink());
     // The parser also counts the LF of a CRLF that ended the last line of the title.
     long linesAbove = given.isEmpty() ? header.line() - rows.line() : 0;
     for (List<String> row = next(rows, linesAbove); !row.isEmpty(); row = next(rows, linesAbove)) {
       if (row.size() == 1 && row.getFirst().isBlank() && types.size() > 1) {
         continue;
       }
+      if (held != null) {
+        emit(held);
+        held = null;
+      }
       Position position = records.next(linesAbove + rows.line());
       if (row.size() > 1 && row.equals(names)) {
         records.sink().note("skipped a repeated header in " + position.text());
-        continue;
-      }
-      if (!given.isEmpty() && position.record() == 1 && isHeading(row, given)) {
+      } else if (!given.isEmpty() && position.record() == 1 && isHeading(row, given)) {
         records
             .sink()
-            .note(
-                "warning: "
-                    + position.text()
-                    + " looks like a title or header, but with --columns every row is an item");
+            .invalid(
+                position,
+                "the row looks like a title or header; remove it, or if it is an item, give the"
+                    + " file a header instead of --columns");
+      } else {
+        add(new Row(row, position));
       }
-      records.sink().willParse(row.stream().mapToLong(String::length).sum());
-      JsonTree item;
-      try {
-        item = item(row, position);
-      } catch (SyntaxException invalid) {
-        records.sink().invalid(position, String.valueOf(invalid.getMessage()));
-        continue;
-      }
-      records.item(position, item);
-      totals.add(row, position);
     }
-    totals.finish();
+    if (held != null) {
+      records.sink().invalid(held.position, TotalRows.reason(held.cells));
+    }
+  }
+
+  private void add(Row row) throws IOException {
+    switch (row.cells.size() == types.size() ? totals.add(row.cells) : TotalRows.Kind.ITEM) {
+      case ITEM -> emit(row);
+      case TOTALS -> records.sink().invalid(row.position, TotalRows.reason(row.cells));
+      case TOTALS_IF_LAST -> held = row;
+    }
+  }
+
+  private void emit(Row row) throws IOException {
+    records.sink().willParse(row.cells.stream().mapToLong(String::length).sum());
+    JsonTree item;
+    try {
+      item = item(row.cells);
+    } catch (SyntaxException invalid) {
+      records.sink().invalid(row.position, String.valueOf(invalid.getMessage()));
+      return;
+    }
+    records.item(row.position, item);
   }
 
   private static boolean isHeading(List<String> row, List<String> names) {
@@ -134,7 +187,7 @@ final class CsvItems {
     }
   }
 
-  private JsonTree item(List<String> row, Position position) throws IOException {
+  private JsonTree item(List<String> row) throws IOException {
     if (row.size() != types.size()) {
       throw new SyntaxException(
           "the row has %d fields, but %s has %d; check the delimiter and quotes"
@@ -154,10 +207,17 @@ final class CsvItems {
       JsonTree value;
       try {
         // Base64 has no apostrophe, so one in a binary cell can only be the formula guard.
-        boolean isGuarded = header.typed() || types.get(index) == ValueType.B;
-        String text = isGuarded ? CsvCells.unguarded(cell) : cell;
+        boolean isGuarded =
+            header.columns().get(index).type() != null || types.get(index) == ValueType.B;
+        String text = isGuarded ? TextGuard.unguardValue(cell) : cell;
+        if (!isGuarded && !optionTyped.contains(name) && TextGuard.isGuardedFormula(cell)) {
+          throw new SyntaxException(
+              ("the apostrophe of %s may only guard it in spreadsheets; name the column '%2$s (S)'"
+                      + " to remove it, or give --types %2$s=S to keep it")
+                  .formatted(CsvCells.excerpt(cell), name));
+        }
         if (types.get(index) == ValueType.N) {
-          text = number(text.strip(), name, position);
+          text = number(text.strip());
         } else if (untyped.contains(name)) {
           hints.add(name, text);
         }
@@ -176,26 +236,16 @@ final class CsvItems {
    * Spreadsheets delimit with semicolons where the decimal separator is a comma, and with commas
    * where it is a point. Other delimiters tell nothing.
    */
-  private String number(String text, String column, Position position) throws SyntaxException {
+  private String number(String text) throws SyntaxException {
     if (decimal != null) {
       return decimal.normalize(text);
     }
     if (header.delimiter() == ',' || !DecimalSeparator.isAmbiguous(text)) {
       return text;
     }
-    if (header.delimiter() == ';') {
-      throw new SyntaxException(
-          "'%s' may be %s or %s; give --decimal comma or --decimal point"
-              .formatted(text, text.replace(".", ""), text));
-    }
-    if (ambiguous.add(column)) {
-      records
-          .sink()
-          .note(
-              ("warning: %s: column %s: read '%s' with a decimal point; if the point groups"
-                      + " thousands, import again with --decimal comma")
-                  .formatted(position.text(), column, text));
-    }
-    return text;
+    throw new SyntaxException(
+        ("'%1$s' may be %2$s or %1$s; give --decimal comma or --decimal point, or write %2$s or"
+                + " %1$s0")
+            .formatted(text, text.replace(".", "")));
   }
 }

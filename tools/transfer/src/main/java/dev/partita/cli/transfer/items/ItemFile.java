@@ -12,10 +12,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Detects the format of a file of items and reads it. */
+/**
+ * Detects the format of a file of items and reads it. The file's name decides, unless the content
+ * is unmistakably of another format, as that of {@code export --format} may be.
+ */
 public final class ItemFile {
   private static final Pattern ION = Pattern.compile("\\s*+(\\$ion_|\\{\\s*+Item\\s*+:)");
   private static final Pattern JSON = Pattern.compile("\\s*+(\\{|\\[\\s*+([\\[\\]{/]|$))");
+  private static final Pattern UNMISTAKABLE_JSON = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
   private static final Pattern JSON_LINE = Pattern.compile("(?m)^[ \\t]*+\\{(\\s*+\"|$)");
 
   private ItemFile() {}
@@ -26,13 +30,11 @@ public final class ItemFile {
     LINES,
     JSON,
     ION,
-    CSV,
-    /** JSON in which every object below an item is a map. */
-    PLAIN_JSON;
+    CSV;
 
     /** Whether positions and {@code --from-line} count lines; otherwise they count records. */
     public boolean countsLines() {
-      return this == AUTO || this == LINES || this == PLAIN_JSON;
+      return this == AUTO || this == LINES;
     }
   }
 
@@ -51,21 +53,7 @@ public final class ItemFile {
       @Nullable DecimalSeparator decimal,
       List<String> columns) {
     /** Detects everything. */
-    public static final Options DETECT = new Options(Format.AUTO, null, Map.of());
-
-    /** Options for a file that has a header, if it is CSV. */
-    public Options(
-        Format format,
-        @Nullable Character delimiter,
-        Map<String, ValueType> types,
-        @Nullable DecimalSeparator decimal) {
-      this(format, delimiter, types, decimal, List.of());
-    }
-
-    /** Options without a decimal separator. */
-    public Options(Format format, @Nullable Character delimiter, Map<String, ValueType> types) {
-      this(format, delimiter, types, null);
-    }
+    public static final Options DETECT = new Options(Format.AUTO, null, Map.of(), null, List.of());
   }
 
   /**
@@ -82,10 +70,11 @@ public final class ItemFile {
     }
     Format format = options.format();
     Records records = new Records(sink, format.countsLines());
-    if (format == Format.ION || (format == Format.AUTO && ION.matcher(start).lookingAt())) {
+    FileName name = FileName.of(text.name());
+    if (format == Format.ION || (format == Format.AUTO && isIon(start, name, target, options))) {
       requireNoCsvOptions(options, "Ion");
       readIon(text, new Records(sink, false));
-    } else if (!start.isBlank() && isCsv(start, target, options)) {
+    } else if (!start.isBlank() && isCsv(start, name, target, options)) {
       CsvItems.read(text, target, options, records);
     } else {
       if (start.isBlank()) {
@@ -93,14 +82,25 @@ public final class ItemFile {
       } else {
         requireNoCsvOptions(options, "JSON");
       }
-      new JsonItems(text, target, records, format == Format.PLAIN_JSON).read();
+      new JsonItems(text, target, records).read();
     }
   }
 
-  private static boolean isCsv(String start, TargetTable target, Options options)
+  private static boolean isIon(String start, FileName name, TargetTable target, Options options)
+      throws IOException {
+    return ION.matcher(start).lookingAt()
+        || (name.extension().equals("ion")
+            && !UNMISTAKABLE_JSON.matcher(start).lookingAt()
+            && !hasHeader(start, target, options));
+  }
+
+  private static boolean isCsv(String start, FileName name, TargetTable target, Options options)
       throws IOException {
     if (options.format() != Format.AUTO) {
       return options.format() == Format.CSV;
+    }
+    if (name.isCsv()) {
+      return !UNMISTAKABLE_JSON.matcher(start).lookingAt();
     }
     if (JSON.matcher(start).lookingAt()) {
       return false;
@@ -117,7 +117,7 @@ public final class ItemFile {
       return false;
     }
     try {
-      CsvHeader.find(start, target, options.delimiter());
+      CsvHeader.find(start, target, options.delimiter(), ',');
       return true;
     } catch (MalformedFileException _) {
       return false;

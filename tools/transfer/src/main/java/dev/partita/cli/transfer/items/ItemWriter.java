@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -20,11 +18,6 @@ public interface ItemWriter extends Closeable {
 
   /** Completes the output. */
   default void finish() throws IOException {}
-
-  /** What the output has lost so far, if anything. */
-  default Optional<String> warning() {
-    return Optional.empty();
-  }
 
   @Override
   default void close() throws IOException {}
@@ -44,50 +37,19 @@ public interface ItemWriter extends Closeable {
     };
   }
 
-  /** Writes lines of plain JSON, with sets as arrays and binary values as strings. */
-  static ItemWriter plainJson(OutputStream out) {
-    AtomicBoolean lostType = new AtomicBoolean();
-    AtomicBoolean looksMarked = new AtomicBoolean();
-    PlainJson.Marker unmarked =
-        (type, content) -> {
-          (type == ValueType.M ? looksMarked : lostType).set(true);
-          return content;
-        };
-    ItemWriter lines = lines(out, item -> PlainJson.plainMembers(item, unmarked).json());
-    return new ItemWriter() {
-      @Override
-      public int write(JsonTree item) throws IOException {
-        return lines.write(item);
-      }
-
-      @Override
-      public Optional<String> warning() {
-        String losses =
-            (lostType.get() ? "sets were written as arrays, and binary values as strings; " : "")
-                + (looksMarked.get()
-                    ? "some maps look like marks, and need import --format plain-json; "
-                    : "");
-        return losses.isEmpty()
-            ? Optional.empty()
-            : Optional.of(losses + "--format marked-json keeps their types");
-      }
-    };
-  }
-
   /** Writes lines of plain JSON with marks for the types that JSON lacks, as the console does. */
-  static ItemWriter markedJson(OutputStream out) {
-    return lines(out, item -> PlainJson.plainMembers(item, PlainJson::marked).json());
+  static ItemWriter plainJson(OutputStream out) {
+    return lines(out, item -> PlainJson.plainMembers(item).json());
   }
 
   /**
-   * Writes CSV.
+   * Writes CSV with a column for each attribute and type.
    *
    * @param table whose keys are the first columns
-   * @param typed whether the header names the types
    * @param scratch a directory for a temporary copy of the items
    */
-  static ItemWriter csv(OutputStream out, TargetTable table, boolean typed, Path scratch)
+  static ItemWriter csv(OutputStream out, TargetTable table, char delimiter, Path scratch)
       throws IOException {
-    return new CsvExport(out, table, typed, scratch);
+    return new CsvExport(out, table, delimiter, scratch);
   }
 }

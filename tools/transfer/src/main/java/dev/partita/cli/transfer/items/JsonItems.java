@@ -39,9 +39,6 @@ final class JsonItems {
   private final TargetTable target;
   private final Records records;
 
-  /** Whether the items have neither types nor marks. */
-  private final boolean isLiteral;
-
   private final List<Position> keyless = new ArrayList<>();
   private Set<String> firstAttributes = Set.of();
   private boolean hasSeenKey;
@@ -51,8 +48,7 @@ final class JsonItems {
   private boolean inModel;
   private final Set<String> repaired = new HashSet<>();
 
-  JsonItems(TextReader text, TargetTable target, Records records, boolean isLiteral) {
-    this.isLiteral = isLiteral;
+  JsonItems(TextReader text, TargetTable target, Records records) {
     this.json = new JsonScanner(text);
     this.target = target;
     this.records = records;
@@ -242,6 +238,8 @@ final class JsonItems {
     JsonTree inner = value.get("Item");
     if (!(value.value() instanceof Map<?, ?>)) {
       records.sink().invalid(position, "not a JSON object");
+    } else if (hasPlainKey(value)) {
+      item(position, value);
     } else if (members.keySet().equals(Set.of("DeleteRequest"))) {
       records.sink().invalid(position, "a DeleteRequest; import only writes items");
     } else if (members.keySet().equals(Set.of("PutRequest"))) {
@@ -258,6 +256,15 @@ final class JsonItems {
       members.keySet().removeAll(RESPONSE_MEMBERS);
       records.sink().invalid(position, "unsupported members beside Item: " + members.keySet());
     }
+  }
+
+  /** Such an object is an item, whatever its attributes are called. */
+  private boolean hasPlainKey(JsonTree value) {
+    if (target.keys().isEmpty()) {
+      return false;
+    }
+    JsonTree key = value.get(target.keys().getFirst());
+    return key.isThere() && (key.members().isEmpty() || PlainJson.markOf(key) != null);
   }
 
   /** Whether this is a line of an incremental export. */
@@ -295,7 +302,7 @@ final class JsonItems {
     foundKey();
     JsonTree converted;
     try {
-      if (typed && !isLiteral) {
+      if (typed) {
         converted = inModel ? repair(item) : item;
         TypedJson.requireTypes(converted);
       } else {
@@ -339,7 +346,7 @@ final class JsonItems {
   }
 
   private JsonTree typed(JsonTree plain) throws SyntaxException {
-    Map<String, JsonTree> item = PlainJson.typedMembers(plain, /* hasMarks= */ !isLiteral);
+    Map<String, JsonTree> item = PlainJson.typedMembers(plain);
     target
         .types()
         .forEach((name, type) -> {

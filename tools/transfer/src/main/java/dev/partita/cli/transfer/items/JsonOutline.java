@@ -27,7 +27,7 @@ final class JsonOutline {
     MCP_MODEL
   }
 
-  private static final TargetTable ANY_TABLE = new TargetTable("", List.of(), Map.of());
+  private static final TargetTable ANY_TABLE = new TargetTable("", List.of(), Map.of(), false);
 
   /** The members beside Items in the responses of the API, the AWS CLI and the SDKs. */
   private static final Set<String> PAGE_MEMBERS =
@@ -112,14 +112,18 @@ final class JsonOutline {
   }
 
   private boolean member(String name) throws IOException {
-    int first = json.peek();
-    if (first != '[' && target.isPartitionKey(name)) {
+    if (json.peek() != '[' && target.isPartitionKey(name)) {
       kind = Kind.RECORD;
       return false;
     }
+    return container(name);
+  }
+
+  private boolean container(String name) throws IOException {
+    int first = json.peek();
     mayBePage &= PAGE_MEMBERS.contains(name);
     if (first == '{' && name.equals("RequestItems")) {
-      json.members(this::member);
+      json.members(this::container);
     } else if (first == '{' && name.equals("items") && kind == Kind.RECORD) {
       json.members(this::modelItems);
     } else if (first == '[') {

@@ -22,12 +22,6 @@ final class PlainJson {
 
   private PlainJson() {}
 
-  /** Decides how to write a set, a binary value, or a map that looks like a mark. */
-  @FunctionalInterface
-  interface Marker {
-    JsonTree mark(ValueType type, JsonTree content);
-  }
-
   /** Whether each value is an object with one member that is named after a type. */
   static boolean areTyped(Collection<JsonTree> values) {
     return values.stream()
@@ -45,34 +39,28 @@ final class PlainJson {
         : null;
   }
 
-  static JsonTree marked(ValueType type, JsonTree content) {
+  private static JsonTree marked(ValueType type, JsonTree content) {
     return new JsonTree(Map.of("$" + type, content));
   }
 
-  static Map<String, JsonTree> typedMembers(JsonTree object, boolean hasMarks)
-      throws SyntaxException {
+  static Map<String, JsonTree> typedMembers(JsonTree object) throws SyntaxException {
     Map<String, JsonTree> typed = new LinkedHashMap<>();
     for (Map.Entry<String, JsonTree> member : object.members().entrySet()) {
-      typed.put(member.getKey(), typed(member.getValue(), hasMarks));
+      typed.put(member.getKey(), typed(member.getValue()));
     }
     return typed;
   }
 
-  static List<JsonTree> typedElements(List<JsonTree> elements, boolean hasMarks)
-      throws SyntaxException {
+  static List<JsonTree> typedElements(List<JsonTree> elements) throws SyntaxException {
     List<JsonTree> typed = new ArrayList<>();
     for (JsonTree element : elements) {
-      typed.add(typed(element, hasMarks));
+      typed.add(typed(element));
     }
     return typed;
   }
 
   static JsonTree typed(JsonTree plain) throws SyntaxException {
-    return typed(plain, /* hasMarks= */ true);
-  }
-
-  private static JsonTree typed(JsonTree plain, boolean hasMarks) throws SyntaxException {
-    ValueType mark = hasMarks ? markOf(plain) : null;
+    ValueType mark = markOf(plain);
     if (mark != null) {
       return value(mark, content(mark, plain.get("$" + mark)));
     }
@@ -81,8 +69,8 @@ final class PlainJson {
       case Boolean truth -> value(ValueType.BOOL, truth);
       // Not toPlainString, which would expand an exponent of any size.
       case BigDecimal number -> value(ValueType.N, number.toString());
-      case List<?> _ -> value(ValueType.L, typedElements(plain.elements(), hasMarks));
-      case Map<?, ?> _ -> value(ValueType.M, typedMembers(plain, hasMarks));
+      case List<?> _ -> value(ValueType.L, typedElements(plain.elements()));
+      case Map<?, ?> _ -> value(ValueType.M, typedMembers(plain));
       default -> value(ValueType.S, plain.text());
     };
   }
@@ -95,7 +83,7 @@ final class PlainJson {
       if (!(marked.value() instanceof Map<?, ?>)) {
         throw new SyntaxException("$M must contain an object");
       }
-      return typedMembers(marked, /* hasMarks= */ true);
+      return typedMembers(marked);
     }
     if (!(marked.value() instanceof List<?>)) {
       throw new SyntaxException("$" + mark + " must contain an array");
@@ -126,27 +114,26 @@ final class PlainJson {
     return ValueType.valueOf(typed.members().keySet().iterator().next());
   }
 
-  static JsonTree plainMembers(JsonTree item, Marker marker) {
+  static JsonTree plainMembers(JsonTree item) {
     Map<String, JsonTree> plain = new LinkedHashMap<>();
-    item.members().forEach((name, member) -> plain.put(name, plain(member, marker)));
+    item.members().forEach((name, member) -> plain.put(name, plain(member)));
     return new JsonTree(plain);
   }
 
-  static JsonTree plain(JsonTree typed, Marker marker) {
+  private static JsonTree plain(JsonTree typed) {
     ValueType type = typeOf(typed);
     JsonTree content = typed.get(type.name());
     return switch (type) {
       case S, BOOL -> content;
-      case B, SS, BS -> marker.mark(type, content);
+      case B, SS, BS -> marked(type, content);
       case NULL -> new JsonTree(null);
       case N -> number(content);
       case NS ->
-          marker.mark(
-              type, new JsonTree(content.elements().stream().map(PlainJson::number).toList()));
-      case L -> new JsonTree(content.elements().stream().map(part -> plain(part, marker)).toList());
+          marked(type, new JsonTree(content.elements().stream().map(PlainJson::number).toList()));
+      case L -> new JsonTree(content.elements().stream().map(part -> plain(part)).toList());
       case M -> {
-        JsonTree map = plainMembers(content, marker);
-        yield markOf(map) == null ? map : marker.mark(type, map);
+        JsonTree map = plainMembers(content);
+        yield markOf(map) == null ? map : marked(type, map);
       }
     };
   }

@@ -1,71 +1,96 @@
 package dev.partita.cli.transfer.items;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of CSV rows that look like a spreadsheet's totals. They are still items, because a table
- * may have a key such as {@code TOTAL}.
+ * Recognizes a spreadsheet's rows of totals. The first row is always an item, and if it has a label
+ * such as {@code TOTAL}, so are all others with one.
  */
 final class TotalRows {
-  private static final int WARNINGS_MAX = 10;
-  private static final Pattern LABEL =
+  static final Pattern LABEL =
       Pattern.compile(
-          "(?iU)((grand|sub)[ -]?)?(totals?|sum|summe|gesamt(summe|ergebnis)?|totale|totaal|suma"
+          " *+((grand|sub)[ -]?)?(totals?|sum|summe|gesamt(summe|ergebnis)?|totale|totaal|suma"
               + "|somme|\u5408\u8A08|\u5408\u8BA1|\u0438\u0442\u043E\u0433\u043E)"
-              + "( general| g\u00E9n\u00E9ral)? ?:?");
+              + "( general| g\u00E9n\u00E9ral)? *+:? *+",
+          Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,30}+([.,][0-9]{1,30}+)?+");
 
-  private final ItemSink sink;
+  /** What a row is. */
+  enum Kind {
+    ITEM,
+    TOTALS,
+    TOTALS_IF_LAST
+  }
+
+  private final boolean needsLabel;
 
   /** NaN once a column has had text. */
   private final double[] sums;
 
-  private final int[] counts;
+  private final int[] summands;
   private final boolean[] wasEmpty;
-  private int rows;
-  private int warnings;
+  private boolean isFirst = true;
+  private boolean labelsAreItems;
 
-  /** The warning for the latest row, which holds only if no other follows. */
-  private @Nullable String ifLast;
-
-  TotalRows(int columns, ItemSink sink) {
-    this.sink = sink;
+  /**
+   * Creates a detector.
+   *
+   * @param needsLabel whether the file may be an export, whose labels are guarded but whose numbers
+   *     may add up by chance
+   */
+  TotalRows(int columns, boolean needsLabel) {
+    this.needsLabel = needsLabel;
     this.sums = new double[columns];
-    this.counts = new int[columns];
+    this.summands = new int[columns];
     this.wasEmpty = new boolean[columns];
   }
 
-  /** Examines a row that has become an item. */
-  void add(List<String> row, Position position) {
+  /** Examines the next row, which has a cell for each column. */
+  Kind add(List<String> row) {
     double[] numbers = new double[sums.length];
-    String first = "";
     boolean isSum = false;
+    boolean isUnlikelySum = false;
     boolean hasGap = false;
     for (int column = 0; column < sums.length; column++) {
       String cell = row.get(column).strip();
-      first = first.isEmpty() ? cell : first;
       hasGap |= cell.isEmpty() && !wasEmpty[column];
       numbers[column] = Double.isNaN(sums[column]) ? Double.NaN : number(cell);
-      isSum |=
-          counts[column] > 1
-              && numbers[column] != 0
-              && Math.abs(numbers[column] - sums[column]) <= 1e-9 * Math.abs(sums[column]);
+      if (summands[column] > 1
+          && numbers[column] != 0
+          && Math.abs(numbers[column] - sums[column]) <= 1e-9 * Math.abs(sums[column])) {
+        isSum = true;
+        // Small samples often count 1, 2, 3 or 100, 200, 300.
+        isUnlikelySum |=
+            summands[column] > 3
+                || BigDecimal.valueOf(numbers[column]).stripTrailingZeros().precision() > 2;
+      }
     }
-    boolean isLabelled = rows > 0 && first.length() < 30 && LABEL.matcher(first).matches();
-    ifLast = isLabelled || (isSum && hasGap) ? warning(first, position) : null;
+    String first = firstValue(row);
+    boolean isLabelled = first.length() < 40 && LABEL.matcher(first).matches();
+    labelsAreItems |= isFirst && isLabelled;
+    isFirst = false;
+    isLabelled &= !labelsAreItems;
     if (isLabelled && (isSum || hasGap)) {
-      finish();
-      return;
+      return Kind.TOTALS;
     }
-    rows++;
     for (int column = 0; column < sums.length; column++) {
-      boolean isEmpty = row.get(column).isBlank();
       sums[column] += numbers[column];
-      counts[column] += isEmpty ? 0 : 1;
-      wasEmpty[column] |= isEmpty;
+      summands[column] += numbers[column] == 0 ? 0 : 1;
+      wasEmpty[column] |= row.get(column).isBlank();
     }
+    return isLabelled || (isUnlikelySum && hasGap && !needsLabel) ? Kind.TOTALS_IF_LAST : Kind.ITEM;
+  }
+
+  private static String firstValue(List<String> row) {
+    for (String cell : row) {
+      if (!cell.isEmpty()) {
+        return cell;
+      }
+    }
+    return "";
   }
 
   private static double number(String cell) {
@@ -75,16 +100,10 @@ final class TotalRows {
     return NUMBER.matcher(cell).matches() ? Double.parseDouble(cell.replace(',', '.')) : Double.NaN;
   }
 
-  private static String warning(String first, Position position) {
-    return "warning: %s, which starts with %s, looks like a row of totals, but was read as an item"
-        .formatted(position.text(), CsvCells.excerpt(first));
-  }
-
-  /** Call this after the last row. */
-  void finish() {
-    if (ifLast != null && warnings++ < WARNINGS_MAX) {
-      sink.note(ifLast);
-    }
-    ifLast = null;
+  /** Why a row is not imported. */
+  static String reason(List<String> row) {
+    return ("the row, which starts with %s, looks like totals; remove it, or if it is an item, move"
+            + " it to the top")
+        .formatted(CsvCells.excerpt(firstValue(row)));
   }
 }

@@ -41,6 +41,7 @@ public final class Project {
   private final Set<String> usedParameters = new HashSet<>();
   private final Map<String, Resource> renamed = new HashMap<>();
   private final Set<String> warnings = new HashSet<>();
+  private final Omissions omissions = new Omissions(this);
 
   /** The name or condition of an SSM parameter may itself need a lookup, which must not recurse. */
   private boolean isFindingParameter;
@@ -63,22 +64,7 @@ public final class Project {
       Map<String, String> parameters,
       Map<String, String> tableNames,
       @Nullable Deployment deployment,
-      Map<String, String> environment) {
-    /**
-     * Options without environment variables.
-     *
-     * @deprecated Use the canonical constructor.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // the annotation is not on the class path
-    public Options(
-        @Nullable Charset encoding,
-        Map<String, String> parameters,
-        Map<String, String> tableNames,
-        @Nullable Deployment deployment) {
-      this(encoding, parameters, tableNames, deployment, Map.of());
-    }
-  }
+      Map<String, String> environment) {}
 
   /**
    * Creates an empty project.
@@ -123,7 +109,8 @@ public final class Project {
   public Map<Path, List<TableSchema>> read(List<Path> sources) throws IOException {
     Map<Path, List<TableSchema>> tables = new LinkedHashMap<>();
     for (Map.Entry<Path, SchemaFile.Tables> source : load(sources).entrySet()) {
-      tables.put(source.getKey(), source.getValue().evaluate());
+      List<TableSchema> defined = source.getValue().evaluate();
+      tables.put(source.getKey(), in(source.getKey(), () -> omissions.check(defined)));
     }
     return tables;
   }
@@ -244,9 +231,11 @@ public final class Project {
   }
 
   /**
-   * Call this after the last file: throws for an unused table name, and notes unused parameters.
+   * Call this after the last file: throws for an unused table name or a replica without its table,
+   * and notes unused parameters.
    */
   public void finish() throws IOException {
+    omissions.finish();
     requireRenamed();
     unusedParameters().forEach(name -> notes.accept("no table uses the parameter " + name));
   }
@@ -416,6 +405,10 @@ public final class Project {
 
   @Nullable Deployment deployment() {
     return options.deployment;
+  }
+
+  Omissions omissions() {
+    return omissions;
   }
 
   LongConsumer reserve() {

@@ -171,7 +171,8 @@ public final class SchemaFile {
     Project project =
         new Project(
             new Project.Options(null, parameters, Map.of(), deployment, Map.of()), notes, reserve);
-    List<TableSchema> tables = new SchemaFile(project, null, notes).load(text).evaluate();
+    List<TableSchema> tables =
+        project.omissions().check(new SchemaFile(project, null, notes).load(text).evaluate());
     project.finish();
     return tables;
   }
@@ -242,7 +243,10 @@ public final class SchemaFile {
   }
 
   private void add(JsonTree given) throws IOException {
-    JsonTree document = TerraformState.isOne(given) ? TerraformState.template(given, notes) : given;
+    JsonTree document =
+        TerraformState.isOne(given)
+            ? TerraformState.template(given, project.omissions(), notes)
+            : given;
     JsonTree table = document;
     for (String wrapper : List.of("Table", "TableDescription", "Properties")) {
       table = document.get(wrapper).isThere() ? document.get(wrapper) : table;

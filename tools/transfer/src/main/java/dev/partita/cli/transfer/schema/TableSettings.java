@@ -117,13 +117,17 @@ final class TableSettings {
               || (provisioned && key.equals("ProvisionedThroughput"));
       if (open.isPresent() && essential) {
         throw unresolved(path + key, open.get());
-      } else if (open.isPresent()) {
+      } else if (open.isPresent() && !isDisabledExpiry(key, value)) {
         skipped.add(path + key + " (unresolved " + open.get().reference() + ")");
       } else if (value.isThere() && !STATE.contains(key)) {
         members.put(key, value);
       }
     }
     return members;
+  }
+
+  private static boolean isDisabledExpiry(String member, JsonTree value) {
+    return member.equals("TimeToLiveSpecification") && value.get("Enabled").is("false");
   }
 
   static IOException unresolved(String setting, Unresolved open) {

@@ -61,12 +61,21 @@ final class Template {
   static List<TableSchema> read(Stack stack, Consumer<String> notes) throws IOException {
     List<TableSchema> tables = new ArrayList<>();
     List<String> others = new ArrayList<>();
+    Omissions omissions = stack.project().omissions();
     for (Resource resource : stack.resources()) {
       String id = resource.id();
       refuseMisplacedTables(resource.definition());
       refuseMisplacedTables(resource.definition().get("Properties"));
       Stack child = stack.child(id);
       if (resource.isStack() && child == null && !resource.condition().equals(false)) {
+        // An application of the Serverless Application Repository keeps its tables to itself.
+        if (!resource.properties().get("Location").get("ApplicationId").isThere()) {
+          omissions.requireAccepted(
+              id,
+              ("the nested stack %s may have tables, but its template is not on disk; give it a"
+                      + " local path")
+                  .formatted(id));
+        }
         notes.accept(skippedStack(resource));
       } else if (!resource.isStack() && !resource.isTable()) {
         requireNoTable(id, resource.definition());
@@ -78,7 +87,8 @@ final class Template {
       } else if (child != null) {
         tables.addAll(Project.in(id, () -> read(child, note -> notes.accept(id + ": " + note))));
       } else if (isReplica(resource.properties())) {
-        notes.accept("warning: skipped " + id + ": " + REPLICA);
+        omissions.addReplica(id, resource.property("TableName").text());
+        notes.accept("skipped " + id + ": " + REPLICA);
       } else {
         tables.add(table(resource));
       }

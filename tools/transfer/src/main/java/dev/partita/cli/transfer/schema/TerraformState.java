@@ -24,14 +24,19 @@ final class TerraformState {
   private final Map<String, JsonTree> unknown = new HashMap<>();
   private final List<String> skipped = new ArrayList<>();
 
-  private TerraformState() {}
+  private final Omissions omissions;
+
+  private TerraformState(Omissions omissions) {
+    this.omissions = omissions;
+  }
 
   static boolean isOne(JsonTree document) {
     return document.get("terraform_version").isThere();
   }
 
-  static JsonTree template(JsonTree document, Consumer<String> notes) throws IOException {
-    TerraformState state = new TerraformState();
+  static JsonTree template(JsonTree document, Omissions omissions, Consumer<String> notes)
+      throws IOException {
+    TerraformState state = new TerraformState(omissions);
     if (document.get("format_version").text().matches("[01]\\..*")) {
       if (document.get("errored").is("true")) {
         throw new IOException("this Terraform plan has failed, and may lack tables");
@@ -52,7 +57,7 @@ final class TerraformState {
       throw new IOException("unknown format of Terraform; give the output of terraform show -json");
     }
     if (!state.skipped.isEmpty()) {
-      notes.accept("warning: skipped " + String.join(", ", state.skipped));
+      notes.accept("skipped " + String.join(", ", state.skipped));
     }
     return new JsonTree(Map.of("Resources", state.tables));
   }
@@ -86,6 +91,9 @@ final class TerraformState {
       return;
     }
     if (!type.equals("aws_dynamodb_table")) {
+      if (type.matches("awscc_.*_table|aws_dynamodb_(table_item|resource_policy|.*_index)")) {
+        omissions.requireAccepted(type, address + " is of a type that is not read; remove it");
+      }
       skipped.add(address);
       return;
     }

@@ -33,7 +33,7 @@ final class TerraformTable {
     JsonTree mode = take("billing_mode");
     JsonTree hashKey = take("hash_key");
     JsonTree name = take("name");
-    put("TableName", name.isThere() ? name : new JsonTree(new Unresolved("its missing name")));
+    put("TableName", isSet(name) ? name : new JsonTree(new Unresolved("its missing name")));
     put("BillingMode", mode.isThere() ? mode : new JsonTree("PROVISIONED"));
     put("KeySchema", keys(hashKey, take("range_key")));
     put(

@@ -56,7 +56,7 @@ class ItemFileTest {
   private final List<String> items = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
   private TargetTable table =
-      new TargetTable("teas", List.of("id"), Map.of("id", ValueType.S, "n", ValueType.N));
+      new TargetTable("teas", List.of("id"), Map.of("id", ValueType.S, "n", ValueType.N), true);
 
   private static String expand(String file) {
     return file.replace("<A>", A)
@@ -167,7 +167,7 @@ class ItemFileTest {
   void anUnclearFileGetsOneMessageBeforeAnyItem() {
     Map<String, String> causes =
         Map.of(
-            "ID,n\na,1", "a column for the key id",
+            "key,n\na,1", "a column for the key id",
             "id,n,n\na,1,2", "the column 'n' twice",
             "id,a;id\n1,2", "give --delimiter",
             "{'pk':'a'}\n{'pk':'b'}", "no record has the key id of table teas; line 1 has [pk]",
@@ -188,7 +188,7 @@ class ItemFileTest {
     String name = "x".repeat(40_000);
     read("id,a" + name + ",b" + name + ",n\nb,,,2");
     assertEquals(List.of(B), items);
-    table = new TargetTable("teas", List.of("id"), Map.of("id", ValueType.B));
+    table = new TargetTable("teas", List.of("id"), Map.of("id", ValueType.B), true);
     read("id\n'+A==".getBytes(UTF_8), Options.DETECT);
     assertEquals(List.of("{'id':{'B':'+A=='}}"), items);
   }
@@ -208,19 +208,31 @@ class ItemFileTest {
         List.of(
             "{'Items':{'L':[{'M':{'id':{'S':'x'}}}]},'Item':{'M':{'S':{'S':'y'}}},'id':{'S':'a'}}"),
         items);
-    read("id,force (N),zip\na,1,007");
+    read("id,force (N) (S),zip\na,1,007");
     assertEquals(List.of("{'id':{'S':'a'},'force (N)':{'S':'1'},'zip':{'S':'007'}}"), items);
-    table = new TargetTable("teas", List.of("Item"), Map.of("Item", ValueType.B));
+    table = new TargetTable("teas", List.of("Item"), Map.of("Item", ValueType.B), true);
     read("{'Item':{'B':'AQ=='}}{'Item':{'Item':{'B':'AQ=='}}}{'Item':'AQ=='}");
     assertEquals(List.of("{'Item':{'B':'AQ=='}}"), items.stream().distinct().toList());
     assertEquals(3, items.size());
   }
 
   @Test
+  void anUnknownTimeToLiveAttributeNeedsTypes() throws IOException {
+    table = new TargetTable("teas", List.of("id"), Map.of("id", ValueType.S), false);
+    assertThrows(MalformedFileException.class, () -> read("id,n\nb,2"));
+    read("id,n (N)\nb,2");
+    assertEquals(List.of(B), items);
+  }
+
+  @Test
   void anOptionGivesColumnsTheirTypes() throws IOException {
     Options options =
         new Options(
-            Format.AUTO, null, Map.of("b", ValueType.BOOL, "s", ValueType.NS, "m", ValueType.M));
+            Format.AUTO,
+            null,
+            Map.of("b", ValueType.BOOL, "s", ValueType.NS, "m", ValueType.M),
+            null,
+            List.of());
     read(expand("id;b;s;m\na;TRUE;{ 1, 2 };'{''k'':null}'").getBytes(UTF_8), options);
     assertEquals(
         List.of(

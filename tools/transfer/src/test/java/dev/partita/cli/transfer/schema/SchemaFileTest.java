@@ -162,7 +162,8 @@ class SchemaFileTest {
 
   @Test
   void aTemplateIsEvaluated() throws IOException {
-    TableSchema table = one(TEMPLATE);
+    assertThrows(IOException.class, () -> one(TEMPLATE));
+    TableSchema table = read(TEMPLATE, Map.of("dev-teas.ResourcePolicy", "skip")).getFirst();
     assertJson(
         "{"
             + KEYS.replace("teas", "dev-teas")
@@ -183,7 +184,18 @@ class SchemaFileTest {
     assertTrue(notes.toString().contains("skipped Audit"), notes.toString());
     assertTrue(notes.toString().contains("not table definitions: Key"), notes.toString());
 
-    List<TableSchema> tables = read(TEMPLATE, Map.of("Stage", "prod", "Stag", "x"));
+    List<TableSchema> tables =
+        read(
+            TEMPLATE,
+            Map.of(
+                "Stage",
+                "prod",
+                "Stag",
+                "x",
+                "prod-teas.ResourcePolicy",
+                "skip",
+                "prod-audit.ResourcePolicy",
+                "skip"));
     assertEquals(
         List.of("prod-teas", "prod-audit"), tables.stream().map(TableSchema::name).toList());
     assertTrue(tables.getLast().request().get("DeletionProtectionEnabled").is("true"));
@@ -253,7 +265,7 @@ class SchemaFileTest {
       int at = random.nextInt(text.length());
       text.replace(at, at + random.nextInt(12), "" + "{}[]!&*:, \n$".charAt(random.nextInt(12)));
       try {
-        for (TableSchema table : read(text.toString(), Map.of())) {
+        for (TableSchema table : read(text.toString(), Map.of("dev-teas.ResourcePolicy", "skip"))) {
           assertTrue(table.request().get("KeySchema").isThere(), "seed " + seed);
         }
       } catch (IOException invalid) {

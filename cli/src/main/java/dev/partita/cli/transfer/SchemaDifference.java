@@ -1,0 +1,115 @@
+package dev.partita.cli.transfer;
+
+import dev.partita.client.JsonTree;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key or an index in which a table differs from its schema.
+ *
+ * @param indexName empty for the primary key
+ * @param inTable its definition as text; null if the table lacks it
+ * @param inSchema likewise
+ */
+record SchemaDifference(
+    Kind kind, String indexName, @Nullable String inTable, @Nullable String inSchema) {
+  /** What differs. */
+  enum Kind {
+    PRIMARY_KEY("the primary key", "KeySchema"),
+    LOCAL_INDEX("local index ", "LocalSecondaryIndexes"),
+    GLOBAL_INDEX("global index ", "GlobalSecondaryIndexes"),
+    VECTOR_INDEX("vector index ", "VectorIndexes");
+
+    private final String label;
+    private final String member;
+
+    Kind(String label, String member) {
+      this.label = label;
+      this.member = member;
+    }
+  }
+
+  /** Compares the member {@code Table} of DescribeTable with a request for CreateTable. */
+  static List<SchemaDifference> between(JsonTree description, JsonTree request) {
+    List<SchemaDifference> differences = new ArrayList<>();
+    for (Kind kind : Kind.values()) {
+      Map<String, String> present = definitions(description, kind);
+      Map<String, String> wanted = definitions(request, kind);
+      Set<String> names = new LinkedHashSet<>(present.keySet());
+      names.addAll(wanted.keySet());
+      for (String name : names) {
+        if (!Objects.equals(present.get(name), wanted.get(name))) {
+          differences.add(new SchemaDifference(kind, name, present.get(name), wanted.get(name)));
+        }
+      }
+    }
+    return differences;
+  }
+
+  private static Map<String, String> definitions(JsonTree table, Kind kind) {
+    Map<String, String> types = new HashMap<>();
+    for (JsonTree attribute : table.get("AttributeDefinitions").elements()) {
+      types.put(attribute.get("AttributeName").text(), attribute.get("AttributeType").text());
+    }
+    if (kind == Kind.PRIMARY_KEY) {
+      return Map.of("", attributes(table.get(kind.member), "KeyType", types).toString());
+    }
+    Map<String, String> indexes = new LinkedHashMap<>();
+    for (JsonTree index : table.get(kind.member).elements()) {
+      if (!index.get("IndexStatus").is("DELETING")) {
+        indexes.put(index.get("IndexName").text(), definition(index, kind, types));
+      }
+    }
+    return indexes;
+  }
+
+  private static String definition(JsonTree index, Kind kind, Map<String, String> types) {
+    List<String> parts = new ArrayList<>(attributes(index.get("KeySchema"), "KeyType", types));
+    if (kind == Kind.VECTOR_INDEX) {
+      parts.add(index.get("VectorAttribute").get("AttributeName").text());
+      parts.add(index.get("Dimensions").text() + " dimensions");
+      parts.add(index.get("DistanceFunction").text());
+      attributes(index.get("SearchSchema"), "SearchSchemaElementType", types).stream()
+          .sorted()
+          .forEach(parts::add);
+    }
+    JsonTree projection = index.get("Projection");
+    List<String> included =
+        projection.get("NonKeyAttributes").elements().stream()
+            .map(JsonTree::text)
+            .sorted()
+            .toList();
+    parts.add(
+        "projection "
+            + projection.get("ProjectionType").text()
+            + (included.isEmpty() ? "" : " " + included));
+    return parts.toString();
+  }
+
+  private static List<String> attributes(JsonTree list, String role, Map<String, String> types) {
+    List<String> attributes = new ArrayList<>();
+    for (JsonTree element : list.elements()) {
+      String name = element.get("AttributeName").text();
+      attributes.add(
+          "%s (%s) %s".formatted(name, types.getOrDefault(name, "?"), element.get(role).text()));
+    }
+    return attributes;
+  }
+
+  /** The difference as a clause for the user. */
+  String text() {
+    return "%s%s is %s in the table, but %s in the schema"
+        .formatted(
+            kind.label,
+            indexName,
+            Objects.requireNonNullElse(inTable, "missing"),
+            Objects.requireNonNullElse(inSchema, "missing"));
+  }
+}

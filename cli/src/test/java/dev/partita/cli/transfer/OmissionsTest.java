@@ -1,0 +1,176 @@
+package dev.partita.cli.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.partita.client.JsonTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A command that would leave out a record, a table, an index or a protection fails. */
+class OmissionsTest extends TransferFixture {
+  private static final String INDEX =
+      ",'GlobalSecondaryIndexes':[{'IndexName':'again','Projection':{'ProjectionType':'ALL'},"
+          + "'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}]}]";
+
+  private static final Map<String, String> PROTECTIONS =
+      Map.of(
+          "TimeToLive",
+          ",'TimeToLiveSpecification':{'AttributeName':'until','Enabled':true}",
+          "PointInTimeRecovery",
+          ",'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}",
+          "DeletionProtection",
+          ",'DeletionProtectionEnabled':true",
+          "ResourcePolicy",
+          ",'ResourcePolicy':{'PolicyDocument':{'Version':'2012-10-17','Statement':[{"
+              + "'Effect':'Allow','Principal':{'AWS':'arn:aws:iam::000000000000:root'},"
+              + "'Action':'dynamodb:GetItem','Resource':'*'}]}}");
+
+  private void assertInitFails(String cause) {
+    String message = assertThrows(IOException.class, this::init, cause).getMessage();
+    assertTrue(message.contains(cause), message);
+  }
+
+  private Path template(String table, String settings) throws IOException {
+    return write(
+        "template.json",
+        "{'Resources':{'T':{'Type':'AWS::DynamoDB::Table','Properties':%s}}}"
+            .formatted(SCHEMA.formatted(table, settings)));
+  }
+
+  @Test
+  void otherKeysOrIndexesAreShown() throws Exception {
+    String schema = SCHEMA.formatted("shaped", INDEX);
+    write("shaped.json", schema);
+    init();
+    init();
+    Map<String, String> differences =
+        Map.of(
+            schema
+                .replaceFirst("'HASH'}", "'HASH'},{'AttributeName':'at','KeyType':'RANGE'}")
+                .replace("'S'}", "'S'},{'AttributeName':'at','AttributeType':'N'}"),
+            "the primary key is [id (S) HASH] in the table, but [id (S) HASH, at (N) RANGE] in",
+            schema.replace("'S'", "'N'"),
+            "but [id (N) HASH] in the schema",
+            schema.replace("ALL", "KEYS_ONLY"),
+            "projection KEYS_ONLY] in the schema",
+            schema.replace("again", "other"),
+            "global index other is missing in the table",
+            SCHEMA.formatted("shaped", ""),
+            "but missing in the schema");
+    for (Map.Entry<String, String> changed : differences.entrySet()) {
+      Path file = write("shaped.json", SCHEMA.formatted("unmade", "") + changed.getKey());
+      assertInitFails(changed.getValue());
+      imports(1, "--schema", file);
+      assertPrinted(changed.getValue());
+    }
+    assertThrows(IOException.class, () -> call("DescribeTable", "unmade"));
+  }
+
+  @Test
+  void aProtectionThatAnExistingTableLacksIsNamed() throws Exception {
+    create("bare");
+    Files.delete(directory.resolve("created.json"));
+    for (Map.Entry<String, String> protection : PROTECTIONS.entrySet()) {
+      Path file = template("bare", protection.getValue());
+      String accepted = "bare." + protection.getKey() + "=skip";
+      assertInitFails(accepted);
+      imports(1, "--schema", file);
+      imports(0, "--schema", file, "--parameter", accepted);
+    }
+  }
+
+  @Test
+  void aProtectionThatCannotBeReadStopsBeforeTheTableIsMade() throws Exception {
+    Map<String, String> settings =
+        Map.of(
+            "TimeToLive", PROTECTIONS.get("TimeToLive").replace("'until'", "{'Ref':'Open'}"),
+            "DeletionProtection", ",'DeletionProtection':true",
+            "ResourcePolicy", ",'ResourcePolicy':{'PolicyDocument':{'Ref':'Open'}}",
+            "SecondaryIndex", ",'GlobalSecondaryIndex':[]");
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      String table = "no" + setting.getKey();
+      Path file = template(table, setting.getValue());
+      String accepted = table + "." + setting.getKey() + "=skip";
+      assertInitFails(accepted);
+      imports(1, "--schema", file);
+      assertThrows(IOException.class, () -> call("DescribeTable", table));
+      imports(0, "--schema", file, "--parameter", accepted);
+    }
+  }
+
+  @Test
+  void anExportedSchemaHasTheProtections() throws Exception {
+    String tags = ",'Tags':[{'Key':'a','Value':'b'}]";
+    imports(0, "--schema", template("guarded", String.join("", PROTECTIONS.values()) + tags));
+    Path schema = directory.resolve("exported.json");
+    exports(0, "guarded", directory.resolve("items"), "--schema", schema);
+    imports(0, "--schema", schema);
+    Files.writeString(schema, Files.readString(schema).replace("guarded", "copied"));
+    imports(0, "--schema", schema);
+    assertTrue(call("DescribeContinuousBackups", "copied").json().contains("EarliestRestorable"));
+    JsonTree arn = call("DescribeTable", "copied").get("Table").get("TableArn");
+    String byArn = new JsonTree(Map.of("ResourceArn", arn)).json();
+    assertTrue(api.call("GetResourcePolicy", byArn).json().contains("GetItem"));
+    assertEquals(1, api.call("ListTagsOfResource", byArn).get("Tags").elements().size());
+  }
+
+  @Test
+  void aNestedStackMayHoldTables() throws Exception {
+    String resources =
+        """
+        Resources:
+          Near: {Type: AWS::Serverless::SimpleTable}
+          Function: {Type: AWS::Serverless::Function}
+          App: {Type: AWS::Serverless::Application, Properties: {Location: {ApplicationId: a}}}
+        """;
+    write("stack.yaml", resources);
+    init();
+    String remote =
+        "  Far: {Type: AWS::CloudFormation::Stack, Properties: {TemplateURL: s3://b/t}}";
+    Path file = write("stack.yaml", resources + remote);
+    assertInitFails("--parameter Far=skip");
+    imports(1, "--schema", file);
+    imports(0, "--schema", file, "--parameter", "Far=skip");
+  }
+
+  @Test
+  void aTableThatIsDefinedTwiceMustAgree() throws IOException {
+    String second = SCHEMA.formatted("twice", PROTECTIONS.get("TimeToLive"));
+    imports(1, "--schema", write("twice.json", SCHEMA.formatted("twice", "") + second));
+    assertPrinted("defined twice");
+  }
+
+  @Test
+  void initRefusesFilesThatItWouldLeaveOut() throws Exception {
+    create("elsewhere");
+    write("created.json", SCHEMA.formatted("seeds", ""));
+    for (String name : List.of("README.md", "notes.txt", "seeds.py", "seeds.csv.bak", "code.zip")) {
+      write(name, "KeySchema".repeat(name.equals("README.md") ? 1 : 0));
+    }
+    for (String name :
+        List.of(
+            "seeds.cvs", "Seeds.txt", "seeds", "a.xlsx", "a.csv.xz", "elsewhere.csv", "t.yam")) {
+      Path file = write(name, name.equals("t.yam") ? "Type: AWS::DynamoDB::Table" : "id\na");
+      assertInitFails(name);
+      Files.delete(file);
+    }
+    write("seeds/data/1.csv", "id\na");
+    Path beside = write("seeds/more.csv", "id\nb");
+    assertInitFails("more.csv");
+    imports(1, "elsewhere", beside.getParent());
+    Files.move(beside, beside.resolveSibling("data/more.csv"));
+    write("others.schema.json", SCHEMA.formatted("others", ""));
+    String put = "[{'PutRequest':{'Item':{'id':{'S':'c'}}}}]";
+    write("seeds/data/both.json", "{'seeds':%s,'others':%s}".formatted(put, put));
+    init();
+    assertEquals(Set.of("a", "b", "c"), items("seeds").keySet());
+    assertEquals(Set.of("c"), items("others").keySet());
+  }
+}
