@@ -1,7 +1,9 @@
 package dev.partita.cli;
 
+import dev.partita.base.Omissions;
 import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.options.AdminOptions;
+import dev.partita.cli.text.Printable;
 import dev.partita.server.DirectorySalvage;
 import dev.partita.server.admin.AdminException;
 import dev.partita.server.admin.AdminJson;
@@ -152,7 +154,7 @@ final class AdminCommand {
       description = {
         "Copies everything readable from a damaged data directory to a new one. No server may"
             + " use the damaged one; it is not changed.",
-        "Exits with 1 if a replication group is missing.",
+        "Exits with 1 if it names something as left out.",
         "docs/operate/recovery.md explains when and how."
       })
   int salvage(
@@ -169,20 +171,20 @@ final class AdminCommand {
               required = true,
               paramLabel = "DIR",
               description = "The new directory; it must be empty or not exist.")
-          Path target) {
+          Path target,
+      @Option(
+              names = Omissions.OPTION,
+              description = "Exits with 0 although something is named as left out.")
+          boolean acceptsOmissions) {
     PrintWriter err = command().getErr();
     try {
       DirectorySalvage.Result result = DirectorySalvage.run(data, target, err::println);
       command().getOut().print(result.report());
       command().getOut().flush();
-      if (result.missingGroups().isEmpty()) {
-        return 0;
-      }
-      err.printf(
-          "partita admin: %s is incomplete: replication groups %s are missing. Repeat with"
-              + " --data for every surviving node and a new --to.%n",
-          target, result.missingGroups());
-      return 1;
+      err.println("wrote " + target);
+      new Omissions(acceptsOmissions)
+          .check(result.leftOut(), line -> err.println(Printable.line(line)));
+      return 0;
     } catch (IOException | StorageException failed) {
       err.println("partita admin: " + failed.getMessage());
       return 1;

@@ -30,6 +30,8 @@ class IgnoredOptionsTest extends CommandFixture {
         "--header | triggers --table none --header A:b cat",
         "--header | triggers --table none --url URL --header A:b --header a:c",
         "--dead-letter-file | triggers --table none --dead-letter-file @/dead cat",
+        "--types | import --schema @/none --types a=N",
+        "--databases | backup list --json --databases",
         "--mix | BENCH--keys 1 --mix get=1",
         "--query-items | BENCH--keys 1 --query-items 1",
         "--transaction-items | BENCH--keys 1 --transaction-items 1",

@@ -19,6 +19,7 @@ class NamedServerTest extends CommandFixture {
   @ValueSource(
       strings = {
         "sql -c SELECT",
+        "export none @/items",
         "triggers --table none cat",
         "accounts drop 111111111111",
         "regions verify none",

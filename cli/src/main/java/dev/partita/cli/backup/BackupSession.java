@@ -39,6 +39,7 @@ final class BackupSession {
   private final CommandLine command;
   private final ProgressLine progress;
   private @Nullable ApiClient api;
+  private boolean hasNamedServer;
   private final AtomicBoolean failed;
 
   BackupSession(Endpoint endpoint, CommandLine command, boolean terminal) {
@@ -122,9 +123,16 @@ final class BackupSession {
     }
   }
 
+  void nameServer() {
+    if (!hasNamedServer) {
+      note("server: " + endpoint.address());
+    }
+    hasNamedServer = true;
+  }
+
   JsonTree call(String operation, Map<String, ?> request) throws IOException {
     if (api == null) {
-      note("server: " + endpoint.address());
+      nameServer();
       api = new ApiClient(endpoint);
     }
     return api.send(operation, AdminJson.write(request)).orThrow();

@@ -42,6 +42,9 @@ abstract class BackupSubcommand implements Callable<Integer> {
       throw wrongOptions(String.valueOf(invalid.getMessage()));
     }
     try {
+      if (!spec.commandLine().getParseResult().hasMatchedOption("--endpoint")) {
+        session.nameServer();
+      }
       run(session);
     } catch (IOException failed) {
       session.fail(String.valueOf(failed.getMessage()));

@@ -35,6 +35,9 @@ final class ListCommand extends BackupSubcommand {
 
   @Override
   void run(BackupSession session) throws IOException, InterruptedException {
+    if (json && databases) {
+      throw wrongOptions("--databases and --json exclude each other; the JSON has both lists");
+    }
     String response = session.admin().get("backup/list");
     Listing stored = JsonRecord.parse(Listing.class, response);
     List<List<String>> rows = new ArrayList<>();

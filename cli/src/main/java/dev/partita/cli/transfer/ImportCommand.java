@@ -3,6 +3,7 @@ package dev.partita.cli.transfer;
 import dev.partita.base.Clock;
 import dev.partita.base.RandomSource;
 import dev.partita.cli.options.EncodingOption;
+import dev.partita.cli.options.OptionRules;
 import dev.partita.cli.options.ServerOptions;
 import dev.partita.cli.options.Surroundings;
 import dev.partita.cli.text.Printable;
@@ -149,6 +150,19 @@ public final class ImportCommand implements Callable<Integer> {
     }
     if (table != null && files.isEmpty() && surroundings.terminalIn()) {
       throw new IllegalArgumentException("give a FILE, or lines on standard input");
+    }
+    if (table == null) {
+      OptionRules.refuse(
+          Objects.requireNonNull(spec).commandLine(),
+          "needs a TABLE for the items",
+          "--format",
+          "--delimiter",
+          "--columns",
+          "--types",
+          "--decimal",
+          "--from-line",
+          "--from-record",
+          "--parallel");
     }
     parallel.read();
     format.read();

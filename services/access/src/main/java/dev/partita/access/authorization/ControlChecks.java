@@ -219,7 +219,7 @@ final class ControlChecks {
         && !arn.region().isEmpty()
         && !arn.account().isEmpty()
         && (path.is(ResourcePath.BACKUP)
-            || (path.is(ResourcePath.ARCHIVE) && path.qualifier().matches("[0-9]+")));
+            || (path.is(ResourcePath.ARCHIVE) && path.qualifier().matches("[0-9]+(-all)?")));
   }
 
   private void restoreToPointInTime() {
