@@ -179,12 +179,19 @@ groups:
           summary: "The clock of {{ $labels.instance }} differs from the confirmed time by {{ $value }} s"
           runbook: docs/operate/wrong-clock.md
       - alert: PartitaDeletionPaused
-        expr: partita_clock_deletion_paused == 1
+        expr: partita_clock_deletion_paused == 1 unless partita_clock_deletion_held == 1
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} doubts the time and has paused deletion by age"
           runbook: docs/operate/wrong-clock.md
+      - alert: PartitaDeletionHeld
+        expr: partita_clock_deletion_held == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} holds deletion by age: correct its clock, or run 'partita admin confirm-clock'"
+          runbook: docs/operate/wrong-clock.md#deletion-is-held
       - alert: PartitaCertificateEnds
         expr: partita_certificate_days < 14 or partita_link_certificate_days_left < 14
         labels: {severity: warning}

@@ -293,3 +293,22 @@ tests:
               runbook: docs/operate/wrong-clock.md
       - {alertname: PartitaClockNotFollowed, eval_time: 4m, exp_alerts: []}
       - {alertname: PartitaDeletionPaused, eval_time: 4m, exp_alerts: []}
+
+  - name: a server starts in the wrong year, and its time is confirmed after three minutes
+    interval: 1m
+    input_series:
+      - series: partita_clock_deletion_paused{job="partita", instance="a"}
+        values: 0 1x2 0x2
+      - series: partita_clock_deletion_held{job="partita", instance="a"}
+        values: 0 1x2 0x2
+    alert_rule_test:
+      - {alertname: PartitaDeletionHeld, eval_time: 1m, exp_alerts: []}
+      - {alertname: PartitaDeletionPaused, eval_time: 2m, exp_alerts: []}
+      - alertname: PartitaDeletionHeld
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: partita, instance: a}
+            exp_annotations:
+              summary: "a holds deletion by age: correct its clock, or run 'partita admin confirm-clock'"
+              runbook: docs/operate/wrong-clock.md#deletion-is-held
+      - {alertname: PartitaDeletionHeld, eval_time: 4m, exp_alerts: []}

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     footer = {
       "",
-      "Commands that change the server's behaviour need one started with --test-controls.",
+      "Commands that inject faults or shift the clock need a server with --test-controls.",
       "Exit code: 0, 1 if the command failed or check-index found differences, 2 for wrong options."
     })
 final class AdminCommand {
@@ -130,6 +130,17 @@ final class AdminCommand {
       description = "Computes a checksum of the node's replica of each replication group.")
   int checksum() {
     return send(client -> client.post("checksum", Map.of()));
+  }
+
+  @Command(
+      name = "confirm-clock",
+      description = {
+        "Confirms that the server's time is right, so that deletion by age follows it on all nodes"
+            + " and in all regions of the process.",
+        "Needed after the clock has advanced by 28 days or more without explanation."
+      })
+  int confirmClock() {
+    return send(client -> client.post("confirm-clock", Map.of()));
   }
 
   @Command(

@@ -1,5 +1,6 @@
 package dev.partita.server;
 
+import dev.partita.server.clock.ClusterClock;
 import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.cluster.PeerRequests;
 import dev.partita.engine.cluster.SharedUse;
@@ -89,6 +90,8 @@ final class ClusterLink {
       network.identify(ClusterIdentity.read(directory, cluster.cluster()).text());
     }
     this.recovery = new RecoveryAgent(cluster.node(), directory, network);
+    ClusterClock clock = new ClusterClock(basics.clock(), network);
+    clock.serve();
     network.start();
     this.peers = new KnownPeers(cluster, network, basics.timers());
     this.links = peers.links();
@@ -102,6 +105,7 @@ final class ClusterLink {
             basics.clock(),
             basics.random());
     this.access = new ClusterAccess(cluster, entry.enter(directory), network);
+    clock.inherit();
     this.identity = ClusterIdentity.read(directory, cluster.cluster());
     network.identify(identity.text());
     IdentityFiles.copy(directory);

@@ -1,5 +1,6 @@
 package dev.partita.server.admin;
 
+import dev.partita.base.time.ConfirmedClock;
 import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
@@ -108,6 +109,9 @@ public final class AdminCommands implements AutoCloseable {
     }
     StatusCommand status = new StatusCommand(parts, replicas, this::activity, condition, backlogs);
     byName.put("status", AdminCommand.get(status));
+    if (parts.clock() instanceof ConfirmedClock clock) {
+      byName.put("confirm-clock", AdminCommand.post(new ConfirmClockCommand(parts, clock)));
+    }
     checksums = new ChecksumCommand(parts.catalog(), parts.groups());
     byName.put("checksum", AdminCommand.post(checksums));
     metrics = new MetricsCommand(parts, replicas, backups, dax);

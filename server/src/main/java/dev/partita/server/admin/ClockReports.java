@@ -27,7 +27,7 @@ final class ClockReports {
         : new ClockStatus(
             problems,
             state.machineAheadMillis(),
-            paused == null ? null : Math.ceilDiv(state.resumesInMillis(), MILLIS_PER_SECOND),
+            paused == null || isHeld(state) ? null : Math.ceilDiv(state.resumesInMillis(), MILLIS_PER_SECOND),
             Map.of());
   }
 
@@ -41,5 +41,13 @@ final class ClockReports {
         "partita_clock_deletion_paused",
         "Whether deletion by age waits for the time to be confirmed: 1 yes, 0 no.",
         ClockProblems.pausedDeletion(state) == null ? 0 : 1);
+    text.gauge(
+        "partita_clock_deletion_held",
+        "Whether deletion by age waits for 'partita admin confirm-clock': 1 yes, 0 no.",
+        isHeld(state) ? 1 : 0);
+  }
+
+  private static boolean isHeld(ClockState state) {
+    return state.pause() == ClockState.Pause.HELD;
   }
 }

@@ -41,15 +41,19 @@ public final class ClockProblems {
         switch (state.pause()) {
           case NONE -> null;
           case STEP -> "the clock stepped forward by " + text(state.stepMillis());
-          case RESTART -> "the clock is " + text(state.stepMillis()) + " past the last known time";
+          case RESTART, HELD -> "the clock is " + text(state.stepMillis()) + " past the last known time";
           case NO_MAJORITY -> "no majority of the nodes has confirmed the time";
         };
-    return cause == null
-        ? null
-        : "deletion by age (time to live, stream records, backups) is paused for "
-            + text(state.resumesInMillis())
-            + " because "
-            + cause;
+    if (cause == null) {
+      return null;
+    }
+    String subject = "deletion by age (time to live, stream records, backups) is ";
+    return state.pause() == ClockState.Pause.HELD
+        ? subject
+            + "held because "
+            + cause
+            + ". Correct the clock, or if it is right, run 'partita admin confirm-clock'"
+        : subject + "paused for " + text(state.resumesInMillis()) + " because " + cause;
   }
 
   /** Such as 40d, 1h30m or 5s. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClockWatch implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClockWatch.class);
-  private static final int TICKS_PER_RECORD = 60;
+  private static final long RECORD_AGE_MILLIS_MAX = 60_000;
   private static final long CLOSE_MILLIS_MAX = 10_000;
 
   private final ConfirmedClock clock;
@@ -25,20 +25,23 @@ public final class ClockWatch implements AutoCloseable {
   private @Nullable Thread thread;
   private boolean wasIgnored;
   private boolean wasPaused;
+  private boolean wasHeld;
+  private volatile long recordedMillis;
 
   /**
    * Compares the clock with the record of the previous run.
    *
-   * @param directory where the record is kept; null if there is no next run, or if other nodes
-   *     confirm the time
+   * @param directory where the record is kept; null if there is no next run
+   * @param hasPeers whether other nodes can replace a damaged record; see {@link ClusterClock}
    */
-  public ClockWatch(ConfirmedClock clock, @Nullable Path directory) {
+  public ClockWatch(ConfirmedClock clock, @Nullable Path directory, boolean hasPeers) {
     this.clock = clock;
     this.file = directory == null ? null : new ClockFile(directory);
     ClockRecord last = file == null ? null : file.read();
-    if (last != null) {
+    if (last != null && !(hasPeers && last.equals(ClockRecord.LOST))) {
       clock.resume(last);
     }
+    clock.recordWith(this::record);
   }
 
   /** Starts the thread. */
@@ -48,12 +51,12 @@ public final class ClockWatch implements AutoCloseable {
 
   private void watch() {
     try {
-      long ticks = 0;
+      record();
       do {
-        if (report(clock.state()) || ticks % TICKS_PER_RECORD == 0) {
+        if (report(clock.state())
+            || Math.abs(clock.toRecord().time() - recordedMillis) >= RECORD_AGE_MILLIS_MAX) {
           record();
         }
-        ticks++;
       } while (!closed.await(1, TimeUnit.SECONDS));
       record();
     } catch (InterruptedException interrupted) {
@@ -61,9 +64,11 @@ public final class ClockWatch implements AutoCloseable {
     }
   }
 
-  private void record() {
+  private synchronized void record() {
+    ClockRecord record = clock.toRecord();
+    recordedMillis = record.time();
     if (file != null) {
-      file.write(clock.toRecord());
+      file.write(record);
     }
   }
 
@@ -77,11 +82,15 @@ public final class ClockWatch implements AutoCloseable {
     }
     wasIgnored = ignored != null;
     String paused = ClockProblems.pausedDeletion(state);
-    if (wasPaused == (paused != null)) {
+    boolean isHeld = state.pause() == ClockState.Pause.HELD;
+    if (wasPaused == (paused != null) && wasHeld == isHeld) {
       return false;
     }
     wasPaused = paused != null;
-    if (wasPaused) {
+    wasHeld = isHeld;
+    if (isHeld) {
+      LOGGER.warn("Clock: {}", paused);
+    } else if (wasPaused) {
       LOGGER.warn("Clock: {}. If the time is wrong, correct it before the pause ends", paused);
     } else {
       LOGGER.info("Clock: deletion by age has resumed");
@@ -92,6 +101,7 @@ public final class ClockWatch implements AutoCloseable {
   /** Records the clock a last time. */
   @Override
   public void close() {
+    clock.recordWith(() -> {});
     closed.countDown();
     try {
       if (thread != null) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.server.setting.Settings;
+import dev.partita.server.region.RegionSettings;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
 import dev.partita.server.NodeConfiguration;
@@ -33,6 +35,9 @@ class ClockStepsTest {
   private static final Duration STEP = Duration.ofDays(40);
   private static final Duration DAY = Duration.ofDays(1);
   private static final String PAUSED = "partita_clock_deletion_paused";
+  private static final String HELD = "partita_clock_deletion_held";
+  private static final String COMMAND = "partita admin confirm-clock";
+  private static final String HEALTHY = "(?s).*\"Verdict\" ?: ?\"healthy\".*";
   private static final String AHEAD = "partita_clock_machine_ahead_seconds";
   private static final String BACKUPS = "{'BackupType':'SYSTEM'}";
 
@@ -78,7 +83,7 @@ class ClockStepsTest {
   }
 
   @Test
-  void aServerDeletesNothingByAStepUntilItHasLasted() {
+  void aServerDeletesNothingByAStepOfAMonthUntilItIsConfirmed() {
     SteppedNode server = startServer();
     String stream = server.createTable("items");
     server.createTable("dropped");
@@ -98,7 +103,8 @@ class ClockStepsTest {
     assertEquals(1, server.metric(PAUSED));
     String status = server.admin("status");
     assertTrue(status.contains("the machine's clock is 40d ahead of the confirmed time"), status);
-    assertTrue(status.contains("because the clock stepped forward by 40d"), status);
+    assertTrue(status.contains("because the clock is 40d past the last known time"), status);
+    assertTrue(status.contains(COMMAND), status);
 
     server.skip(Duration.ofMinutes(5));
     assertEquals(0, server.metric(AHEAD));
@@ -109,10 +115,61 @@ class ClockStepsTest {
     assertTrue(server.call("ListBackups", BACKUPS).contains("dropped$DeletedTableBackup"));
     assertEquals(1, server.metric(PAUSED));
 
-    server.skip(Duration.ofMinutes(10));
+    server.skip(Duration.ofHours(2));
+    assertTrue(afterSweep(server).contains("kept"));
+    server.start();
+    assertTrue(afterSweep(server).contains("kept"));
+    assertTrue(server.records(stream).contains("kept"));
+    assertTrue(server.call("ListBackups", BACKUPS).contains("dropped$DeletedTableBackup"));
+    assertEquals(1, server.metric(HELD));
+
+    server.post(200, "confirm-clock", "{}");
     assertEquals(0, server.metric(PAUSED));
+    assertEquals(0, server.metric(HELD));
     await(server::scan, items -> !items.contains("kept"));
+    server.start();
     server.awaitAnswer("ListBackups", BACKUPS, "[]");
+    assertEquals(0, server.metric(PAUSED));
+  }
+
+  /** Without a wait, the writes of the wrong year advance the groups' time at once. */
+  @Test
+  void aStartInTheWrongYearLosesNothingIfTheClockIsCorrected() {
+    SteppedNode server =
+        new SteppedNode(
+            configuration("single").set(Settings.CLOCK_CONFIRM_AFTER, Duration.ZERO).build());
+    nodes.add(server);
+    server.start();
+    String stream = server.createTable("items");
+    server.put("kept", Duration.ofDays(30));
+    server.close();
+    server.setError(Duration.ofDays(365));
+    server.start();
+    assertTrue(afterSweep(server).contains("kept"));
+    assertEquals(1, server.metric(HELD));
+
+    server.setError(Duration.ZERO);
+    await(() -> server.metric(PAUSED), paused -> paused == 0);
+    assertTrue(afterSweep(server).contains("kept"));
+    assertTrue(server.records(stream).contains("kept"));
+    server.skip(Duration.ofDays(31));
+    await(server::scan, items -> !items.contains("kept"));
+  }
+
+  @Test
+  void oneConfirmationCoversAllRegionsAndIsRecordedAtOnce() throws IOException {
+    RegionSettings regions = RegionSettings.inProcess(List.of("us-east-1", "eu-west-1"));
+    SteppedNode server = new SteppedNode(configuration("single").regions(regions).build());
+    nodes.add(server);
+    server.start();
+    server.setError(STEP);
+    assertTrue(server.admin("status?region=eu-west-1").contains(COMMAND));
+    Path file = directory.resolve("single/CLOCK");
+    await(() -> Files.exists(file), exists -> exists);
+    server.post(200, "confirm-clock", "{}");
+    long recorded = Long.parseLong(SteppedNode.find("time=(\\d+)", Files.readString(file)));
+    assertTrue(recorded > Instant.now().plus(STEP).minus(DAY).toEpochMilli());
+    assertFalse(server.admin("status?region=eu-west-1").contains(COMMAND));
   }
 
   @Test
@@ -132,39 +189,85 @@ class ClockStepsTest {
     server.close();
     Files.writeString(directory.resolve("single/CLOCK"), "damaged");
     server.start();
-    assertEquals(1, server.metric(PAUSED));
+    assertEquals(1, server.metric(HELD));
     server.control("shift-clock", "{'By':'2d'}");
     await(server::scan, items -> !items.contains("second"));
+  }
+
+  private List<ClusterMember> addCluster() {
+    List<ClusterMember> members = Stream.of("a", "b", "c").map(ClockStepsTest::member).toList();
+    members.forEach(member -> addNode(member.id(), members));
+    return members;
+  }
+
+  private static ClusterMember member(String name) {
+    return ClusterMember.parse(name + "=127.0.0.1:" + FreePorts.first(2));
+  }
+
+  private SteppedNode addNode(NodeId id, List<ClusterMember> members) {
+    ClusterConfiguration cluster =
+        new ClusterConfiguration(new ClusterId("shop"), id, members, 3_000, DAY, null);
+    nodes.add(
+        new SteppedNode(configuration(id.text()).replicationGroups(3).cluster(cluster).build()));
+    return nodes.getLast();
+  }
+
+  private void startAll() {
+    nodes.stream()
+        .map(node -> CompletableFuture.runAsync(node::start, Thread.ofPlatform()::start))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  @Test
+  @Tag("slow")
+  void aClusterThatRestartsWithWrongClocksWaitsForOneConfirmation() {
+    List<ClusterMember> members = addCluster();
+    startAll();
+    SteppedNode first = nodes.getFirst();
+    first.createTable("items");
+    first.put("kept", DAY);
+    nodes.forEach(SteppedNode::close);
+    nodes.forEach(node -> node.setError(STEP));
+    startAll();
+    assertTrue(afterSweep(first).contains("kept"));
+    String status = await(() -> first.admin("cluster"), text -> text.contains(COMMAND));
+    assertFalse(status.matches(HEALTHY), status);
+
+    List<ClusterMember> grown = Stream.concat(members.stream(), Stream.of(member("d"))).toList();
+    SteppedNode added = addNode(grown.getLast().id(), grown);
+    added.setError(STEP);
+    added.start();
+    await(() -> added.admin("status"), text -> text.contains(COMMAND));
+
+    first.close();
+    SteppedNode second = nodes.get(1);
+    assertTrue(afterSweep(second).contains("kept"));
+    await(() -> second.admin("cluster"), text -> text.contains("node d: deletion by age"));
+    String refusal = second.post(503, "confirm-clock", "{}");
+    assertTrue(refusal.contains("node a: "), refusal);
+    await(second::scan, items -> !items.contains("kept"));
+
+    first.start();
+    await(() -> second.admin("cluster"), text -> text.contains("node a: deletion by age"));
+    second.post(200, "confirm-clock", "{}");
+    nodes.forEach(node -> assertEquals(0, node.metric(HELD)));
   }
 
   @Test
   @Tag("slow")
   void aClusterFollowsTheMajorityOfItsClocks() {
-    List<ClusterMember> members =
-        Stream.of("a", "b", "c")
-            .map(name -> ClusterMember.parse(name + "=127.0.0.1:" + FreePorts.first(2)))
-            .toList();
-    for (ClusterMember member : members) {
-      NodeId id = member.id();
-      ClusterConfiguration cluster =
-          new ClusterConfiguration(new ClusterId("shop"), id, members, 3_000, DAY, null);
-      nodes.add(
-          new SteppedNode(configuration(id.text()).replicationGroups(3).cluster(cluster).build()));
-    }
+    addCluster();
     SteppedNode first = nodes.getFirst();
     first.setError(STEP);
-    nodes.stream()
-        .map(node -> CompletableFuture.runAsync(node::start, Thread.ofPlatform()::start))
-        .toList()
-        .forEach(CompletableFuture::join);
+    startAll();
     String stream = first.createTable("items");
     await(() -> first.metric(AHEAD), ahead -> Math.abs(ahead - (double) STEP.toSeconds()) < 60);
     await(() -> nodes.getLast().admin("cluster"), status -> status.contains("node a: the machine"));
-    String healthy = "(?s).*\"Verdict\" ?: ?\"healthy\".*";
     await(
         () -> first.admin("cluster?IgnoreClocks=true"),
-        status -> status.matches(healthy) && status.contains("node a: the machine"));
-    assertFalse(first.admin("cluster").matches(healthy));
+        status -> status.matches(HEALTHY) && status.contains("node a: the machine"));
+    assertFalse(first.admin("cluster").matches(HEALTHY));
     String puts =
         IntStream.range(0, 12)
             .mapToObj(key -> "{'Put':{" + SteppedNode.item("kept" + key, DAY) + "}}")

@@ -95,13 +95,18 @@ final class SteppedNode implements Clock, AutoCloseable {
   }
 
   void control(String name, String json) {
+    post(200, "test-controls/" + name, json);
+  }
+
+  String post(int status, String path, String json) {
     HttpResponse<String> response =
         send(
-            request("/_partita/test-controls/" + name)
+            request("/_partita/" + path)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
                 .build());
-    assertEquals(200, response.statusCode(), response.body());
+    assertEquals(status, response.statusCode(), response.body());
+    return response.body();
   }
 
   double metric(String name) {

@@ -44,6 +44,7 @@ public enum PeerMessage {
   STATUS_RELAY(77),
   LEADER_TRANSFER(78),
   ACTIVITY(79),
+  CLOCK(80),
   STORE_PROBE(85),
   JOB_PART(90),
   SCAN_PART(91),

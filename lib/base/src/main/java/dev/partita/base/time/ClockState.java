@@ -7,7 +7,7 @@ package dev.partita.base.time;
  *     is behind, and 0 while the node follows it
  * @param pause why deletion by age lags behind
  * @param stepMillis the size of the forward step that deletion does not follow yet; otherwise 0
- * @param resumesInMillis when deletion catches up if the clocks stay as they are
+ * @param resumesInMillis when deletion catches up if the clocks stay as they are; 0 if it is held
  */
 public record ClockState(
     long machineAheadMillis, Pause pause, long stepMillis, long resumesInMillis) {
@@ -19,6 +19,8 @@ public record ClockState(
     STEP,
     /** The time is much later than when the node last ran. */
     RESTART,
+    /** The time is about a month or more ahead of the last known time. Only an operator ends it. */
+    HELD,
     /** No majority of the nodes has agreed on the time since this node started. */
     NO_MAJORITY
   }

@@ -10,8 +10,9 @@ import java.util.OptionalLong;
  * step is confirmed, time continues from before it at the pace of the monotonic clock.
  *
  * <p>{@link #wallMillis} follows the majority of a cluster forward at once; otherwise it follows a
- * step that has lasted. {@link #expiryMillis} waits longer, also in a cluster. A suspension that
- * the system reports is elapsed time, not a step. Thread-safe.
+ * step that has lasted. {@link #expiryMillis} waits longer, also in a cluster, and follows steps
+ * that add up to 28 days only after {@link #confirm()}. A suspension that the system reports is
+ * elapsed time, not a step. Thread-safe.
  */
 public final class ConfirmedClock implements Clock {
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -21,6 +22,15 @@ public final class ConfirmedClock implements Clock {
 
   /** Timestamps that lag are visible to clients, so they wait less than deletion does. */
   private static final long TIMESTAMP_WAIT_MILLIS_MAX = 300_000;
+
+  /** 28 days, less a margin so that measurement error cannot release a step of that size. */
+  private static final long HELD_STEP_MILLIS = Duration.ofDays(28).minusMinutes(1).toMillis();
+
+  /** An hour of running removes a day from the sum of steps, so a laptop's nights do not add up. */
+  private static final long DECAY_FACTOR = 24;
+
+  /** A confirmation from another node holds for a time that is no further from this node's. */
+  private static final long CONFIRMATION_SKEW_MILLIS_MAX = 60_000;
 
   /** A shorter gap between two runs needs no explanation. */
   private static final long RESTART_MILLIS_MAX = 120_000;
@@ -44,6 +54,7 @@ public final class ConfirmedClock implements Clock {
   private final StepFilter timestamps;
   private final StepFilter deletion;
   private volatile View view;
+  private volatile Runnable recorder = () -> {};
 
   // Guarded by this, like the filters. Offsets are wall times minus elapsedMillis.
   private PeerClocks peers = PeerClocks.NONE;
@@ -55,7 +66,11 @@ public final class ConfirmedClock implements Clock {
   /** Of the clock that the filters follow: the machine's, or the majority's. */
   private long sourceOffset;
 
+  /** The offset of deletion without the recent steps that it has followed. */
+  private long trustedOffset;
+
   private OptionalLong uptimeOffset = OptionalLong.empty();
+  private boolean hasHistory;
   private boolean isAnchored;
   private boolean lacksMajority;
   private boolean isRestartGap;
@@ -80,6 +95,7 @@ public final class ConfirmedClock implements Clock {
     this.startNanos = sampledNanos;
     this.machineOffset = now;
     this.sourceOffset = now;
+    this.trustedOffset = now;
     this.timestamps = new StepFilter(now, Math.min(waitMillis, TIMESTAMP_WAIT_MILLIS_MAX));
     this.deletion = new StepFilter(now, waitMillis);
     this.view = new View(now, 0, 0);
@@ -124,16 +140,23 @@ public final class ConfirmedClock implements Clock {
     check();
   }
 
+  /** Has {@code task} called when a change must reach the record at once. It may block. */
+  public void recordWith(Runnable task) {
+    recorder = task;
+  }
+
   /** Compares the time with the record of the previous run. Call it before anything is deleted. */
   public synchronized void resume(ClockRecord last) {
     long now = check().checkedAt;
     long stepAge = now - last.step();
     boolean hadStep = last.step() != 0 && stepAge >= 0;
-    // Without this, runs that are each shorter than the wait would never delete anything.
-    long known = hadStep && stepAge >= waitMillis ? last.step() : last.time();
     boolean isSameBoot =
         last.boot() != 0 && Math.abs(boot(machineOffset) - last.boot()) <= BOOT_TOLERANCE_MILLIS;
-    if (!isAnchored && !isSameBoot && Math.abs(now - known) > RESTART_MILLIS_MAX) {
+    // Without this, runs that are each shorter than the wait would never delete anything.
+    boolean hasLasted =
+        hadStep && !isSameBoot && stepAge >= waitMillis && now - last.time() < HELD_STEP_MILLIS;
+    long known = hasLasted ? Math.max(last.step(), last.time()) : last.time();
+    if (!isSameBoot && Math.abs(now - known) > RESTART_MILLIS_MAX) {
       deletion.follow(known - elapsedMillis);
       if (hadStep && stepAge < waitMillis) {
         deletion.await(machineOffset, elapsedMillis - stepAge);
@@ -141,30 +164,87 @@ public final class ConfirmedClock implements Clock {
         timestamps.await(machineOffset, elapsedMillis - stepAge);
       }
       isRestartGap = true;
-      check();
     }
+    hasHistory = true;
+    long followed = last.step() == 0 ? last.ignored() : known - last.time();
+    trustedOffset = deletion.offset() - decayed(followed, last, now);
+    check();
+  }
+
+  /**
+   * What remains of the sum of steps in a record. A reboot clears it: the times for which a machine
+   * is switched off look like steps, and must not add up.
+   */
+  private long decayed(long stepsMillis, ClockRecord last, long now) {
+    long ranMillis = (now - boot(machineOffset)) - (last.time() - last.boot());
+    return last.boot() == 0 || uptimeOffset.isEmpty() || ranMillis < -BOOT_TOLERANCE_MILLIS
+        ? 0
+        : Math.max(0, stepsMillis - DECAY_FACTOR * Math.max(0, ranMillis));
   }
 
   /** What {@link #resume} needs at the next start. */
   public synchronized ClockRecord toRecord() {
     check();
     long offset = deletion.offset();
-    long step = elapsedMillis + sourceOffset - deletion.waited(elapsedMillis);
     return sourceOffset > offset
         ? new ClockRecord(
-            elapsedMillis + offset,
-            boot(offset),
-            step,
+            elapsedMillis + trustedOffset,
+            boot(trustedOffset),
+            elapsedMillis + sourceOffset - deletion.waited(elapsedMillis),
             Math.max(0, sourceOffset - timestamps.offset()))
-        : new ClockRecord(elapsedMillis + offset, boot(offset), 0, 0);
+        : new ClockRecord(elapsedMillis + offset, boot(offset), 0, offset - trustedOffset);
   }
 
-  /** Ends all waiting for steps. A majority still overrules the machine's clock. */
-  public synchronized void confirm() {
+  /** Whether it has resumed from a record, or from {@link #inherit}. */
+  public synchronized boolean hasHistory() {
+    return hasHistory;
+  }
+
+  /** The last known time while deletion is held; otherwise empty. */
+  public synchronized OptionalLong heldMillis() {
     check();
-    timestamps.follow(sourceOffset);
-    deletion.follow(sourceOffset);
+    return isHeld() ? OptionalLong.of(elapsedMillis + trustedOffset) : OptionalLong.empty();
+  }
+
+  /** Takes the {@link #heldMillis} of another node. Call it before anything is deleted. */
+  public void inherit(long heldMillis) {
+    synchronized (this) {
+      check();
+      hasHistory = true;
+      trustedOffset = heldMillis - elapsedMillis;
+      deletion.follow(trustedOffset);
+      check();
+    }
+    recorder.run();
+  }
+
+  /**
+   * Ends all waiting for steps. A majority still overrules the machine's clock.
+   *
+   * @return the time that is confirmed
+   */
+  public long confirm() {
+    boolean wasWaiting;
+    long confirmed;
+    synchronized (this) {
+      check();
+      wasWaiting = sourceOffset > deletion.offset();
+      confirmed = elapsedMillis + sourceOffset;
+      timestamps.follow(sourceOffset);
+      deletion.follow(sourceOffset);
+      trustedOffset = sourceOffset;
+      check();
+    }
+    if (wasWaiting) {
+      recorder.run();
+    }
+    return confirmed;
+  }
+
+  /** Whether {@link #confirm()} would confirm about this time. */
+  public synchronized boolean agreesWith(long millis) {
     check();
+    return Math.abs(elapsedMillis + sourceOffset - millis) <= CONFIRMATION_SKEW_MILLIS_MAX;
   }
 
   /** Checks the clocks now. Call it every second, so that an idle node notices steps in time. */
@@ -174,6 +254,9 @@ public final class ConfirmedClock implements Clock {
       return elapsedMillis < STARTING_MILLIS
           ? new ClockState(ahead, Pause.NONE, 0, 0)
           : new ClockState(ahead, Pause.NO_MAJORITY, 0, waitMillis - elapsedMillis);
+    }
+    if (isHeld()) {
+      return new ClockState(ahead, Pause.HELD, sourceOffset - trustedOffset, 0);
     }
     long step = sourceOffset - deletion.offset();
     return step <= 0
@@ -192,6 +275,10 @@ public final class ConfirmedClock implements Clock {
     if (Math.abs(step) > StepFilter.TOLERANCE) {
       suspendedMillis += Math.clamp(readSuspension(), 0, Math.max(0, step));
     }
+    if (sourceOffset <= deletion.offset()) {
+      long decay = DECAY_FACTOR * Math.max(0, monotonicMillis + suspendedMillis - elapsedMillis);
+      trustedOffset = Math.min(trustedOffset + decay, deletion.offset());
+    }
     elapsedMillis = monotonicMillis + suspendedMillis;
     machineOffset = now - elapsedMillis;
     PeerClocks.Votes votes = peers.at(sampledNanos);
@@ -200,7 +287,12 @@ public final class ConfirmedClock implements Clock {
     } else {
       followMajority(new Majority(now, votes));
     }
-    deletion.observe(sourceOffset, elapsedMillis);
+    if (isHeld()) {
+      deletion.hold(sourceOffset, elapsedMillis);
+    } else {
+      deletion.observe(sourceOffset, elapsedMillis);
+    }
+    trustedOffset = Math.min(trustedOffset, deletion.offset());
     if (votes.peers() > 0 && isAnchored) {
       // A backward step waits: whatever it dated would expire early after a correction.
       timestamps.follow(Math.max(sourceOffset, deletion.offset()));
@@ -213,6 +305,10 @@ public final class ConfirmedClock implements Clock {
     }
     view = new View(now, timestamps.offset() - machineOffset, expiryOffset - machineOffset);
     return view;
+  }
+
+  private boolean isHeld() {
+    return sourceOffset - trustedOffset >= HELD_STEP_MILLIS;
   }
 
   private void followMachine() {
@@ -236,7 +332,12 @@ public final class ConfirmedClock implements Clock {
     timestamps.follow(sourceOffset);
     if (!isAnchored && majority.isDecisive()) {
       isAnchored = true;
-      deletion.follow(sourceOffset);
+      if (!hasHistory) {
+        trustedOffset = sourceOffset;
+      }
+      if (!isHeld()) {
+        deletion.follow(sourceOffset);
+      }
     }
   }
 

@@ -30,16 +30,17 @@ final class StepFilter {
 
   /** Takes a reading of the clock. */
   void observe(long reading, long elapsed) {
-    if (Math.abs(reading - offset) <= TOLERANCE) {
+    hold(reading, elapsed);
+    if (Math.abs(reading - offset) <= TOLERANCE || remaining(elapsed) == 0) {
       follow(reading);
-      return;
     }
+  }
+
+  /** Takes a reading that must not be followed, however long it has lasted. */
+  void hold(long reading, long elapsed) {
     long correctionMax = TOLERANCE + Math.abs(pending - offset) / CORRECTION_DIVISOR;
     if (!isWaiting || Math.abs(reading - pending) > correctionMax) {
       await(reading, elapsed);
-    }
-    if (remaining(elapsed) == 0) {
-      follow(reading);
     }
   }
 

@@ -32,6 +32,14 @@ class ClusterClockSimulationTest {
       clock.join(this);
     }
 
+    void restartWithRecord(long errorMillis) {
+      ClockRecord last = clock.toRecord();
+      machine.errorMillis = errorMillis;
+      clock = machine.start();
+      clock.resume(last);
+      clock.join(this);
+    }
+
     @Override
     public Votes at(long monotonicNanos) {
       List<Reading> readings = new ArrayList<>();
@@ -98,7 +106,11 @@ class ClusterClockSimulationTest {
           nodes.forEach(each -> each.isCut = false);
           node.thereMillis = random.nextLong(20);
           node.backMillis = random.nextLong(20);
-          node.restart();
+          if (random.nextBoolean()) {
+            node.restart();
+          } else {
+            node.restartWithRecord(node.machine.errorMillis);
+          }
         }
       }
       run(1);
@@ -130,6 +142,25 @@ class ClusterClockSimulationTest {
     }
     run(Machine.WAIT.toSeconds());
     nodes.forEach(node -> assertEquals(HOUR, node.expiryError()));
+  }
+
+  @Test
+  void aMonthOnAllClocksIsHeldThroughRestartsUntilTheyAreCorrected() {
+    long month = 30 * 24 * HOUR;
+    start(0, 0, 0);
+    run(1);
+    nodes.forEach(node -> node.machine.errorMillis = month);
+    for (int restarts = 0; restarts < 3; restarts++) {
+      run(3_600);
+      for (Node node : nodes) {
+        assertEquals(List.of(month, 0L), List.of(node.error(), node.expiryError()));
+        assertEquals(Pause.HELD, node.clock.state().pause());
+        node.restartWithRecord(month);
+      }
+    }
+    nodes.forEach(node -> node.machine.errorMillis = 0);
+    run(1);
+    nodes.forEach(node -> assertEquals(new ClockState(0, Pause.NONE, 0, 0), node.clock.state()));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.SplittableRandom;
 import dev.partita.base.ShiftableClock;
 import dev.partita.base.time.ClockState.Pause;
 import java.time.Duration;
@@ -40,11 +41,11 @@ class ConfirmedClockTest {
 
   @Test
   void aBriefForwardStepChangesNothing() {
-    machine.errorMillis = 40 * DAY;
+    machine.errorMillis = 20 * DAY;
     assertErrors(0, 0);
     run(90_000);
     assertErrors(0, 0);
-    assertEquals(new ClockState(40 * DAY, Pause.STEP, 40 * DAY, 810_000), clock.state());
+    assertEquals(new ClockState(20 * DAY, Pause.STEP, 20 * DAY, 810_000), clock.state());
     machine.errorMillis = 0;
     assertErrors(0, 0);
     assertEquals(TRUSTED, clock.state());
@@ -94,7 +95,7 @@ class ConfirmedClockTest {
   void aSecondStepDoesNotInheritTheWaitOfTheFirst() {
     machine.errorMillis = HOUR;
     run(14 * MINUTE);
-    machine.errorMillis = 40 * DAY;
+    machine.errorMillis = 20 * DAY;
     run(2 * MINUTE);
     assertErrors(HOUR, 0);
   }
@@ -139,17 +140,17 @@ class ConfirmedClockTest {
   }
 
   @Test
-  void afterAMonthOffOnlyDeletionWaits() {
-    restart(() -> machine.reboot(Duration.ofDays(30)));
-    assertErrors(0, -30 * DAY);
-    assertEquals(new ClockState(0, Pause.RESTART, 30 * DAY, 15 * MINUTE), clock.state());
+  void afterWeeksOffOnlyDeletionWaits() {
+    restart(() -> machine.reboot(Duration.ofDays(27)));
+    assertErrors(0, -27 * DAY);
+    assertEquals(new ClockState(0, Pause.RESTART, 27 * DAY, 15 * MINUTE), clock.state());
     run(15 * MINUTE);
     assertErrors(0, 0);
   }
 
   @Test
   void restartsNeitherEndNorProlongThePause() {
-    restart(() -> machine.errorMillis = 40 * DAY);
+    restart(() -> machine.errorMillis = 20 * DAY);
     for (int runs = 0; runs < 3; runs++) {
       assertTrue(clock.expiryMillis() <= machine.trueMillis);
       run(4 * MINUTE);
@@ -173,7 +174,7 @@ class ConfirmedClockTest {
 
   @Test
   void eachShortRunConfirmsTheTimeOfTheRunBefore() {
-    restart(() -> machine.reboot(Duration.ofDays(30)));
+    restart(() -> machine.reboot(Duration.ofDays(20)));
     restart(() -> machine.reboot(Duration.ofDays(1)));
     assertErrors(0, -DAY);
   }
@@ -190,11 +191,121 @@ class ConfirmedClockTest {
   }
 
   @Test
-  void aLostRecordPausesDeletion() {
+  void aLostRecordHoldsDeletion() {
     clock.resume(ClockRecord.LOST);
     assertEquals(0, clock.expiryMillis());
-    run(15 * MINUTE);
+    run(HOUR);
+    assertEquals(HOUR, clock.expiryMillis());
+    clock.confirm();
     assertErrors(0, 0);
+  }
+
+  private void assertHeld() {
+    assertEquals(Pause.HELD, clock.state().pause());
+    assertTrue(clock.expiryMillis() < machine.trueMillis + 28 * DAY);
+  }
+
+  @Test
+  void aStepOfAMonthIsHeldUntilItIsConfirmed() {
+    machine.errorMillis = 28 * DAY;
+    run(3 * DAY);
+    assertErrors(28 * DAY, 0);
+    assertEquals(new ClockState(0, Pause.HELD, 28 * DAY, 0), clock.state());
+    assertEquals(machine.wallMillis(), clock.confirm());
+    assertErrors(28 * DAY, 28 * DAY);
+    restart(() -> {});
+    assertEquals(TRUSTED, clock.state());
+  }
+
+  @Test
+  void noRestartEndsAHoldAndACorrectionDoes() {
+    for (boolean reboots : new boolean[] {false, true}) {
+      Runnable pause = reboots ? () -> machine.reboot(Duration.ofHours(1)) : () -> machine.run(HOUR);
+      restart(() -> machine.errorMillis = 30 * DAY);
+      for (int runs = 0; runs < 5; runs++) {
+        run(DAY);
+        assertHeld();
+        restart(pause);
+        assertHeld();
+        assertTrue(clock.expiryMillis() <= machine.trueMillis);
+      }
+      machine.errorMillis = 0;
+      run(15 * MINUTE);
+      assertErrors(0, 0);
+    }
+  }
+
+  @Test
+  void aKillBeforeTheStepIsRecordedKeepsTheHold() {
+    ClockRecord before = clock.toRecord();
+    machine.errorMillis = 365 * DAY;
+    run(MINUTE);
+    clock = machine.start();
+    clock.resume(before);
+    run(HOUR);
+    assertHeld();
+  }
+
+  @Test
+  void stepsAddUpWhileRunningAndAcrossRestarts() {
+    for (boolean restarts : new boolean[] {false, true}) {
+      clock.confirm();
+      long base = machine.errorMillis;
+      for (int steps = 0; steps < 3; steps++) {
+        Runnable step = () -> machine.errorMillis += 10 * DAY;
+        if (restarts) {
+          restart(step);
+        } else {
+          step.run();
+        }
+        run(20 * MINUTE);
+      }
+      assertErrors(base + 30 * DAY, base + 20 * DAY);
+      run(2 * DAY);
+      restart(() -> machine.reboot(Duration.ofHours(1)));
+      run(HOUR);
+      assertEquals(Pause.HELD, clock.state().pause());
+    }
+  }
+
+  @Test
+  void aWaitOfZeroDoesNotReleaseAMonth() {
+    clock = new ConfirmedClock(machine, Uptime.UNKNOWN, Duration.ZERO);
+    machine.errorMillis = 20 * DAY;
+    assertErrors(20 * DAY, 20 * DAY);
+    machine.errorMillis = 40 * DAY;
+    assertErrors(40 * DAY, 20 * DAY);
+  }
+
+  @Test
+  void aLaptopThatSleepsOrIsOffForWeeksNeedsNoCommand() {
+    for (int weeks = 0; weeks < 10; weeks++) {
+      restart(() -> machine.reboot(Duration.ofDays(7)));
+      run(20 * MINUTE);
+      assertErrors(0, 0);
+    }
+    clock = new ConfirmedClock(machine, Uptime.UNKNOWN, Machine.WAIT);
+    for (int weeks = 0; weeks < 10; weeks++) {
+      machine.suspend(7 * DAY);
+      run(8 * HOUR);
+      assertErrors(0, 0);
+    }
+  }
+
+  /** Whatever happens, deletion never passes the true time. */
+  @Test
+  void noSequenceOfRestartsAndLargeErrorsDeletesEarly() {
+    SplittableRandom random = new SplittableRandom(Long.getLong("partita.seed", 1));
+    for (int event = 0; event < 2_000; event++) {
+      switch (random.nextInt(5)) {
+        case 0 -> machine.errorMillis = random.nextLong(28 * DAY, 4_000 * DAY);
+        case 1 -> machine.errorMillis = 0;
+        case 2 -> restart(() -> machine.run(random.nextLong(HOUR)));
+        case 3 -> restart(() -> machine.reboot(Duration.ofMillis(random.nextLong(HOUR))));
+        default -> run(random.nextLong(HOUR));
+      }
+      assertTrue(clock.expiryMillis() <= machine.trueMillis, "event " + event);
+    }
   }
 
   @Test

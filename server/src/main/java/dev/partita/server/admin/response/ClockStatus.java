@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems one sentence for each, without a full stop
  * @param machineAheadMillis how far the machine's clock is ahead of the confirmed time; negative if
  *     it is behind
- * @param deletionResumesInSeconds null unless deletion by age is paused
+ * @param deletionResumesInSeconds null unless deletion by age is paused and resumes by itself
  */
 public record ClockStatus(
     List<String> problems,
