@@ -1,6 +1,5 @@
 package dev.partita.server;
 
-import dev.partita.server.clock.ClusterClock;
 import dev.partita.engine.balance.Balancer;
 import dev.partita.engine.cluster.PeerRequests;
 import dev.partita.engine.cluster.SharedUse;
@@ -25,6 +24,7 @@ import dev.partita.replication.ratis.RatisLog;
 import dev.partita.server.access.AccessSettings;
 import dev.partita.server.admin.ClusterVerification;
 import dev.partita.server.admin.ReplicaAdmin;
+import dev.partita.server.clock.ClusterClock;
 import dev.partita.server.cluster.AddressChange;
 import dev.partita.server.cluster.ClusterAccess;
 import dev.partita.server.cluster.ClusterActivity;

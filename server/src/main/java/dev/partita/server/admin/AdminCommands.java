@@ -1,9 +1,9 @@
 package dev.partita.server.admin;
 
-import dev.partita.base.time.ConfirmedClock;
 import dev.partita.base.Internal;
 import dev.partita.base.NodeId;
 import dev.partita.base.ThreadScheduler;
+import dev.partita.base.time.ConfirmedClock;
 import dev.partita.engine.group.Groups;
 import dev.partita.engine.scrub.IndexScrubber;
 import dev.partita.http.tls.ServerTls;

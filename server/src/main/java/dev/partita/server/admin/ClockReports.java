@@ -27,7 +27,9 @@ final class ClockReports {
         : new ClockStatus(
             problems,
             state.machineAheadMillis(),
-            paused == null || isHeld(state) ? null : Math.ceilDiv(state.resumesInMillis(), MILLIS_PER_SECOND),
+            paused == null || isHeld(state)
+                ? null
+                : Math.ceilDiv(state.resumesInMillis(), MILLIS_PER_SECOND),
             Map.of());
   }
 

@@ -43,7 +43,7 @@ final class ClockVerdict {
             "degraded",
             problems,
             "correct any wrong clock; then wait, or run 'partita admin confirm-clock' if deletion is"
- + " held. --ignore-clocks skips this check. Besides that: "
+                + " held. --ignore-clocks skips this check. Besides that: "
                 + verdict.nextStep())
         : new ClusterVerdict(verdict.verdict(), problems, verdict.nextStep());
   }

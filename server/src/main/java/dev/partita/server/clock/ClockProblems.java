@@ -41,7 +41,8 @@ public final class ClockProblems {
         switch (state.pause()) {
           case NONE -> null;
           case STEP -> "the clock stepped forward by " + text(state.stepMillis());
-          case RESTART, HELD -> "the clock is " + text(state.stepMillis()) + " past the last known time";
+          case RESTART, HELD ->
+              "the clock is " + text(state.stepMillis()) + " past the last known time";
           case NO_MAJORITY -> "no majority of the nodes has confirmed the time";
         };
     if (cause == null) {

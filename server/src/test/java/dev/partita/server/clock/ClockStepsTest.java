@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.partita.server.setting.Settings;
-import dev.partita.server.region.RegionSettings;
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
+import dev.partita.server.region.RegionSettings;
+import dev.partita.server.setting.Settings;
 import dev.partita.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -203,7 +203,10 @@ public final class ConfirmedClock implements Clock {
   /** The last known time while deletion is held; otherwise empty. */
   public synchronized OptionalLong heldMillis() {
     check();
-    return isHeld() ? OptionalLong.of(elapsedMillis + trustedOffset) : OptionalLong.empty();
+    // Until then, the last known time is only what this machine's clock showed at the start.
+    return isHeld() && (hasHistory || isAnchored)
+        ? OptionalLong.of(elapsedMillis + trustedOffset)
+        : OptionalLong.empty();
   }
 
   /** Takes the {@link #heldMillis} of another node. Call it before anything is deleted. */

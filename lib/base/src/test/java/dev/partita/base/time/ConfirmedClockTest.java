@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.SplittableRandom;
 import dev.partita.base.ShiftableClock;
 import dev.partita.base.time.ClockState.Pause;
 import java.time.Duration;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The clock of a single server. */
@@ -220,7 +220,8 @@ class ConfirmedClockTest {
   @Test
   void noRestartEndsAHoldAndACorrectionDoes() {
     for (boolean reboots : new boolean[] {false, true}) {
-      Runnable pause = reboots ? () -> machine.reboot(Duration.ofHours(1)) : () -> machine.run(HOUR);
+      Runnable pause =
+          reboots ? () -> machine.reboot(Duration.ofHours(1)) : () -> machine.run(HOUR);
       restart(() -> machine.errorMillis = 30 * DAY);
       for (int runs = 0; runs < 5; runs++) {
         run(DAY);
