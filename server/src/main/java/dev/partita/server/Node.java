@@ -137,7 +137,8 @@ public final class Node implements AutoCloseable {
     if (links != null) {
       parts.open(links).start(); // They are closed before their receivers.
     }
-    startHttp(new TableFlows(gatekeeper.gate(new RegionSelector(routes))), tls);
+    boolean isListed = others != null && !others.regions().isEmpty();
+    startHttp(new TableFlows(gatekeeper.gate(new RegionSelector(routes, isListed))), tls);
     services.forEach(this::listening);
   }
 
@@ -170,7 +171,7 @@ public final class Node implements AutoCloseable {
   /** There is no gate: the settings of access control and its commands are refused. */
   private void runAccounts(@Nullable ServerTls tls) throws IOException {
     DataDirectory directory = parts.open(DataDirectory.openInMemoryMode());
-    parts.open(new ClockWatch(clock, /* directory= */ null)).start();
+    parts.open(new ClockWatch(clock, /* directory= */ null, /* hasPeers= */ false)).start();
     List<String> served = List.of(configuration.region());
     AccountWiring.Sharing sharing =
         (accountParts, region) -> {
@@ -206,9 +207,8 @@ public final class Node implements AutoCloseable {
       RegionDirectories.warnOfUnserved(homeDirectory, names);
     }
     ClusterConfiguration cluster = configuration.cluster();
-    boolean isAlone = cluster == null || cluster.others().isEmpty();
-    ClockWatch watch =
-        parts.open(new ClockWatch(clock, isAlone ? configuration.dataDirectory() : null));
+    boolean hasPeers = cluster != null && !cluster.others().isEmpty();
+    ClockWatch watch = parts.open(new ClockWatch(clock, configuration.dataDirectory(), hasPeers));
     List<Region> regions = new ArrayList<>();
     for (String name : names) {
       Region home = regions.isEmpty() ? null : regions.getFirst();

@@ -72,10 +72,8 @@ final class RegionServices {
     Database guarded =
         account == null ? access.guard(engine) : guardAccount(region, account, access);
     Database database = link == null ? guarded : link.catchingUp(guarded, catalog);
-    Database checked =
-        global == null
-            ? database
-            : new ForeignArns(database, region.name(), global.links().regions());
+    List<String> regions = global == null ? List.of() : global.links().regions();
+    Database checked = new ForeignArns(database, basics.identity(), regions, access::check);
     RequestCounter requests = new RequestCounter(checked, points, basics.clock());
     InspectorWiring inspector = startInspector(parts);
     JsonProtocol protocol = protocol(requests, inspector);
@@ -145,9 +143,7 @@ final class RegionServices {
     RequestTables tables =
         new RequestTables(region.catalog(), region.engine(), region.flows().streams());
     Database guarded = access.guard(region.basics().explaining(region.engine()));
-    return ForeignArns.ofAccount(
-        account.removedTables().explaining(guarded, tables, tables::isTable),
-        region.basics().identity().accountId());
+    return account.removedTables().explaining(guarded, tables, tables::isTable);
   }
 
   private static TableAccess tableAccess(Region region, AccessControl identities) {

@@ -206,7 +206,7 @@ public final class Engine implements Database {
       Capacities capacities) {
     ThroughputQuotas quotas = new ThroughputQuotas(catalog, capacities, identity);
     TableSettingsRules settings = new TableSettingsRules(identity);
-    TaggedTables tagged = new TaggedTables(router, identity);
+    TaggedTables tagged = new TaggedTables(router);
     InsightsStatus insights = new InsightsStatus(controlPlane.settings().transitions(), clock);
     return List.of(
         new CreateTable(catalog, controlPlane, descriptions, settings, quotas, clock),

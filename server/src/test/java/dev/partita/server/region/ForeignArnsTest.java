@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiRequest;
+import dev.partita.model.api.Caller;
 import dev.partita.model.api.Operation;
 import dev.partita.model.api.RequestContext;
 import dev.partita.model.member.Slots;
@@ -46,10 +48,15 @@ class ForeignArnsTest {
 
   private record Sample(String operation, String body) {}
 
+  private String signedRegion = "us-east-1";
   private final List<ApiRequest> passed = new ArrayList<>();
   private final JsonProtocol protocol =
       new JsonProtocol(
-          new ForeignArns(this::execute, "us-east-1", List.of("eu-west-1")),
+          new ForeignArns(
+              this::execute,
+              new ServerIdentity("us-east-1", "000000000000"),
+              List.of("eu-west-1"),
+              (_, _) -> null),
           Stream.of("DeleteBackup", "RestoreTableFromBackup", "RestoreTableToPointInTime")
               .<Operation<?>>map(UnusedOperation::new)
               .toList());
@@ -68,7 +75,7 @@ class ForeignArnsTest {
     String service = operation.matches(".*(Stream|Iterator)") ? "DynamoDBStreams" : "DynamoDB";
     passed.clear();
     protocol.handle(
-        RequestContext.SERVICE,
+        new RequestContext.Parsed(new Caller.AccessKey("key"), signedRegion, null, null),
         new WireRequest(service + "_20120810." + operation, "application/json", null, body),
         source -> responses.add(source.encode()));
     assertEquals(1, responses.size());
@@ -84,7 +91,7 @@ class ForeignArnsTest {
   }
 
   @Test
-  void onlyArnsOfOtherConfiguredRegionsAreRefused() {
+  void arnsOfOtherRegionsAreRefusedUnlessOneIsSignedAndNotConfigured() {
     for (Sample sample : NAMING) {
       String operation = sample.operation();
       String request = sample.body();
@@ -92,8 +99,13 @@ class ForeignArnsTest {
       assertTrue(isRefused(operation, json(request, "\\u0061" + ARN.substring(1))), request);
       assertFalse(
           isRefused(operation, json(request, ARN.replace("eu-west-1", "us-east-1"))), request);
-      assertFalse(
-          isRefused(operation, json(request, ARN.replace("eu-west-1", "sa-east-1"))), request);
+      byte[] unlisted = json(request, ARN.replace("eu-west-1", "sa-east-1"));
+      assertTrue(isRefused(operation, unlisted), request);
+      signedRegion = "sa-east-1";
+      assertFalse(isRefused(operation, unlisted), request);
+      signedRegion = "eu-west-1";
+      assertTrue(isRefused(operation, json(request, ARN)), request);
+      signedRegion = "us-east-1";
     }
   }
 
@@ -105,7 +117,9 @@ class ForeignArnsTest {
     assertFalse(isRefused("BatchWriteItem", json(batch, ARN)));
     byte[] backup = json("{'BackupArn': 'ARN/backup/1', 'TargetTableName': 'New'}", ARN);
     assertFalse(isRefused("RestoreTableFromBackup", backup));
-    assertTrue(isRefused("DeleteBackup", backup));
+    byte[] foreign = json("{'BackupArn': 'ARN/backup/1'}", ARN.replace(":0000", ":1111"));
+    assertTrue(send("DeleteBackup", foreign).contains("AccessDeniedException"));
+    assertEquals(List.of(), passed);
     byte[] table = json("{'SourceTableArn': 'ARN', 'TargetTableName': 'New'}", ARN);
     assertFalse(isRefused("RestoreTableToPointInTime", table));
   }

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table names of one request. An ARN is allowed wherever a table name is. It means the table of
- * that name, whatever its region and account. The response names the table as the request did.
+ * The table names of one request. An ARN is allowed wherever a table name is. The server checks its
+ * region and account in {@link #arns}. The response names the table as the request did.
  *
  * <p>Source: AWS API reference, ConsumedCapacity, TableName: "If you had specified the Amazon
  * Resource Name (ARN) of a table in the input, you'll see the table ARN in the response."

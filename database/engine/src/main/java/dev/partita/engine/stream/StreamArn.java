@@ -6,8 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a stream's ARN. Region and account do not matter: one server is one region, whatever
- * clients take it for.
+ * The parts of a stream's ARN. The server checks its region and account before the engine sees it.
  *
  * @param service partition and service, {@value #DYNAMODB} in the ARNs that servers return
  * @param label the time at which the stream was enabled, as text

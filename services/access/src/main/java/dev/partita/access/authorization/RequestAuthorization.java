@@ -43,15 +43,10 @@ import dev.partita.protocol.SentRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides all parts of a request of DynamoDB or its streams, and enforces the result. */
 final class RequestAuthorization {
-  /** AWS words the denial of another account's ARN differently for these. */
-  private static final Set<String> ITEM_OPERATIONS =
-      Set.of("GetItem", "PutItem", "UpdateItem", "DeleteItem", "Query", "Scan", "BatchGetItem");
-
   private final Enforcement enforcement;
   private final Authorizer authorizer;
   private final Resources resources;
@@ -280,20 +275,7 @@ final class RequestAuthorization {
 
   private @Nullable ApiError denyForeign(
       Call call, Checks checks, String arn, boolean hasPlainName) {
-    ApiError error;
-    if (hasPlainName
-        || checks.sentArns().stream().map(ResourceArn::accountOf).distinct().count() > 1) {
-      error =
-          ApiError.validation(
-              "Invalid request! All tables in the request must be from a single account.");
-    } else {
-      error =
-          new ApiError(
-              ErrorType.ACCESS_DENIED,
-              ITEM_OPERATIONS.contains(call.operation)
-                  ? "The caller is not authorized to access the specified resource."
-                  : "Access is denied");
-    }
+    ApiError error = ForeignAccounts.error(call.operation, checks.sentArns(), hasPlainName);
     Decision decision = Decision.of(Decision.Outcome.IMPLICIT_DENY, PolicyKind.RESOURCE);
     return deny(call, "dynamodb:" + call.operation, arn, decision, error);
   }

@@ -71,6 +71,18 @@ final class Refusals {
         message);
   }
 
+  /** The response to a signature for a region that is not served. */
+  static HttpResponse wrongRegion(Entrance entrance, HttpRequest request, String message) {
+    AuthenticationException failure = new AuthenticationException(Kind.INVALID, message);
+    return error(
+        entrance,
+        request,
+        /* isUnavailable= */ false,
+        failure.name(),
+        failure.queryCode(),
+        message);
+  }
+
   /** The response to an authenticated request for nothing that the gate knows. */
   static HttpResponse unknown(Entrance entrance, HttpRequest request) {
     if (entrance == Entrance.CLOUDWATCH_FORM) {

@@ -3,19 +3,21 @@ package dev.partita.backup.operation;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.disaster.StoredDatabase;
 import dev.partita.backup.job.JobIds;
 import dev.partita.backup.restore.BackupAdmin;
 import dev.partita.base.arn.Arn;
 import dev.partita.base.arn.ResourcePath;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.RequestContext;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The ARN of a backup. Its region is ignored, as on AWS. */
-record BackupArn(String text, String account, String table, String id) {
+/** The ARN of a backup. */
+record BackupArn(String text, String region, String account, String table, String id) {
   static BackupArn parse(String text) {
     Arn arn = Arn.parse(text);
     ResourcePath path = arn == null ? null : arn.path();
@@ -26,15 +28,17 @@ record BackupArn(String text, String account, String table, String id) {
         || !JobIds.isValid(path.id())) {
       throw ApiException.validation("Invalid Backup ARN");
     }
-    return new BackupArn(text, arn.account(), Objects.requireNonNull(path.table()), path.id());
+    return new BackupArn(
+        text, arn.region(), arn.account(), Objects.requireNonNull(path.table()), path.id());
   }
 
   /**
-   * Finds the backup.
+   * Finds the backup, if the ARN has its region, the server's or the one that the caller signed
+   * for.
    *
    * @param inStore whether to look for backups of other databases in the object store too
    */
-  Manifest find(BackupService service, boolean inStore) throws IOException {
+  Manifest find(RequestContext context, BackupService service, boolean inStore) throws IOException {
     if (!account.equals(service.engine().identity().accountId())) {
       throw BackupOperation.error(ErrorType.ACCESS_DENIED, "Access is denied");
     }
@@ -46,7 +50,13 @@ record BackupArn(String text, String account, String table, String id) {
         candidates = new BackupAdmin(service).stored().archives();
       }
     }
-    return candidates.stream().filter(this::names).findAny().orElseThrow(() -> notFound(text));
+    boolean isServed =
+        region.equals(service.engine().identity().region()) || region.equals(context.region());
+    return candidates.stream()
+        .filter(
+            each -> names(each) && (isServed || region.equals(StoredDatabase.region(each.table()))))
+        .findAny()
+        .orElseThrow(() -> notFound(text));
   }
 
   private boolean names(Manifest archive) {

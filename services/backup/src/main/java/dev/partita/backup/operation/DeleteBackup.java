@@ -9,6 +9,7 @@ import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ApiResponse;
 import dev.partita.model.api.ErrorType;
+import dev.partita.model.api.RequestContext;
 import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 import java.io.IOException;
@@ -28,11 +29,18 @@ public final class DeleteBackup extends BackupOperation<String> {
 
   @Override
   protected ApiResponse run(String arn, BackupService service) throws IOException {
-    return service.exclusive(() -> delete(arn, service));
+    return run(RequestContext.SERVICE, arn, service);
   }
 
-  private static AnswerMembers delete(String arn, BackupService service) throws IOException {
-    Manifest backup = BackupArn.parse(arn).find(service, /* inStore= */ false);
+  @Override
+  protected ApiResponse run(RequestContext context, String arn, BackupService service)
+      throws IOException {
+    return service.exclusive(() -> delete(context, arn, service));
+  }
+
+  private static AnswerMembers delete(RequestContext context, String arn, BackupService service)
+      throws IOException {
+    Manifest backup = BackupArn.parse(arn).find(context, service, /* inStore= */ false);
     BackupDescriptions deleted =
         new BackupDescriptions(
             backup.with(Manifest.State.DELETED), arn, service.engine().serviceClock());

@@ -75,11 +75,14 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
     service.stores().require();
     ArchiveArn archive = ArchiveArn.parse(request.arn);
     return service.exclusive(() ->
-        archive == null ? restore(request, service) : recover(context, archive, request, service));
+        archive == null
+            ? restore(context, request, service)
+            : recover(context, archive, request, service));
   }
 
-  private static AnswerMembers restore(Request request, BackupService service) throws IOException {
-    Manifest backup = BackupArn.parse(request.arn).find(service, /* inStore= */ true);
+  private static AnswerMembers restore(
+      RequestContext context, Request request, BackupService service) throws IOException {
+    Manifest backup = BackupArn.parse(request.arn).find(context, service, /* inStore= */ true);
     if (!request.mayRead(backup)) {
       throw BackupArn.notFound(request.arn);
     }

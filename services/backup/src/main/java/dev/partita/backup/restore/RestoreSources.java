@@ -68,7 +68,7 @@ public record RestoreSources(
 
   /**
    * Authorizes and returns a table whose ARN names another region. As in all operations, the ARN
-   * means the local table if that region is unknown, or if this server stands in for it.
+   * means the local table if the caller signed for that region and it is not configured.
    */
   public Source find(
       RequestContext context,
@@ -84,14 +84,11 @@ public record RestoreSources(
           StoredDatabase.all(service.databases(), service.archives(), stored.archives()).stream()
               .filter(each -> !each.isOwn() && each.region().equals(region))
               .toList();
-      // An unreadable archive may be that of the region.
-      if (!databases.isEmpty() || !stored.problems().isEmpty() || linked.contains(region)) {
-        String arn =
-            new ServerIdentity(region, service.engine().identity().accountId()).tableArn(name);
-        StoredTable table = new StoredTable(arn, databases, stored.problems());
-        authorize(context, arn, table.settings(), /* keepsPolicy= */ false);
-        return table.source(service);
-      }
+      String arn =
+          new ServerIdentity(region, service.engine().identity().accountId()).tableArn(name);
+      StoredTable table = new StoredTable(arn, databases, stored.problems());
+      authorize(context, arn, table.settings(), /* keepsPolicy= */ false);
+      return table.source(service);
     }
     BackupService owner = sibling == null ? service : sibling.service();
     authorizeLive(context, owner.engine(), name, /* keepsPolicy= */ false);

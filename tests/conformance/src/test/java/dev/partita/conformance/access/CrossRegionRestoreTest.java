@@ -135,11 +135,9 @@ class CrossRegionRestoreTest {
         ClosedServer target = start(EU);
         ClosedServer staging = start(US)) {
       AwsCredentials user = target.user("both", allowIn(US), allowIn(EU));
-      // While the store knows no such region, the ARN means the local table.
-      String onlyCopy = allowIn(EU).replace(":*:*", ":*:table/copy");
+      // While the store knows no such region, the ARN must not mean the local table.
       assertContains(
-          "on resource: " + ORDERS.replace(US, EU),
-          restore(target, target.user("remote", allowIn(US), onlyCopy), "copy", LATEST));
+          "no point-in-time recovery archive of " + ORDERS, restore(target, user, "copy", LATEST));
       createOrders(source);
       enableRecovery(source);
       awaitArchive(source);

@@ -70,7 +70,8 @@ class WorkerAccountTest {
             "other", signed(other, "localhost"),
             "unsigned", List.of());
     callers.forEach((name, headers) -> {
-      String arn = "arn:aws:dynamodb:eu-west-1:" + worker + ":table/Orders";
+      String region = name.equals("dummy") ? "eu-west-1" : "us-east-1";
+      String arn = "arn:aws:dynamodb:" + region + ":" + worker + ":table/Orders";
       String put = "'TableName': '%s', 'Item': %s".formatted(arn, item(name, "x"));
       server.sendTo(path, headers, "PutItem", put).ok();
       JsonTree table = server.sendTo(path + "/", headers, "DescribeTable", NAMED).ok().get("Table");

@@ -33,8 +33,8 @@ class ResourceNamesTest {
   @Test
   void aDenyHoldsForEverySpellingOfAnArn() {
     User user = account.user(allow("*", "*"), deny("*", arn));
-    for (String spelling :
-        List.of(arn, arn.replace("us-east-1", "eu-west-1"), arn.replace(":aws:", ":aws-cn:"))) {
+    user.fails(INVALID, "GetItem", "{" + key(arn.replace("us-east-1", "eu-west-1"), "a") + "}");
+    for (String spelling : List.of(arn, arn.replace(":aws:", ":aws-cn:"))) {
       assertEquals(
           "User: %s is not authorized to perform: dynamodb:GetItem on resource: %s"
                   .formatted(user.arn, spelling)

@@ -86,19 +86,23 @@ class RegionsTest {
   }
 
   @Test
-  void listedRegionsAreSeparateAndOthersMeanHome() {
+  void listedRegionsAreSeparateAndOthersAreRefused() {
     create(regions, US, "Same");
     String arn = create(regions, EU, "Same").path("TableArn").asText();
     create(regions, EU, "OnlyThere");
     assertEquals("arn:aws:dynamodb:eu-west-1:000000000000:table/Same", arn);
     assertEquals(US, value(regions, US, "Same"));
     assertEquals(EU, value(regions, EU, "Same"));
-    assertEquals(US, value(regions, UNLISTED, "Same"));
+    DynamoDbException unlisted =
+        assertThrows(DynamoDbException.class, () -> regions.client(UNLISTED).listTables());
+    assertTrue(unlisted.getMessage().contains("this server has us-east-1, eu-west-1"));
     assertTrue(regions.client(EU).listTables().tableNames().contains("OnlyThere"));
     assertFalse(regions.client(US).listTables().tableNames().contains("OnlyThere"));
 
     assertEquals(EU, value(regions, EU, arn));
-    assertEquals(EU, value(regions, EU, arn.replace(EU, UNLISTED)));
+    assertThrows(
+        DynamoDbException.class,
+        () -> regions.client(EU).describeTable(t -> t.tableName(arn.replace(EU, UNLISTED))));
     DynamoDbException refused =
         assertThrows(
             DynamoDbException.class, () -> regions.client(US).deleteTable(t -> t.tableName(arn)));
@@ -247,7 +251,7 @@ class RegionsTest {
       String arn = create(plain, EU, "Old").path("TableArn").asText();
       for (String region : List.of(US, EU, UNLISTED)) {
         assertEquals(arn, describe(plain, region, "Old").path("TableArn").asText());
-        assertEquals(EU, value(plain, region, arn.replace(US, EU)));
+        assertEquals(EU, value(plain, region, arn.replace(US, region)));
       }
     }
     assertFalse(Files.exists(data.resolve("REGION")) || Files.exists(data.resolve("regions")));

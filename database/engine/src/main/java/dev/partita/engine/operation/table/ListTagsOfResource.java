@@ -35,7 +35,7 @@ public final class ListTagsOfResource implements Operation<ListTagsOfResource.Re
 
   @Override
   public void execute(Request request, ApiCallback callback) {
-    TaggedTables.Tagged tagged = tables.find(name(), request.resourceArn());
+    TaggedTables.Tagged tagged = tables.find(request.resourceArn());
     if (request.nextToken() != null) {
       // There is no second page, so no token was ever given out.
       throw ApiException.validation("Invalid NextToken: " + request.nextToken());

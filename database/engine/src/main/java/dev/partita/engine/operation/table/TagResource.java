@@ -50,9 +50,9 @@ public final class TagResource implements Operation<TagResource.Request> {
       throw ApiException.validation("Atleast one Tag needs to be provided as Input.");
     }
     controlPlane.submit(
-        tables.find(name(), request.resourceArn()).table().name(),
+        tables.find(request.resourceArn()).table().name(),
         _ -> {
-          TaggedTables.Tagged tagged = tables.find(name(), request.resourceArn());
+          TaggedTables.Tagged tagged = tables.find(request.resourceArn());
           return new TableChange(
               tagged.withTags(TagRules.merge(tagged.tags(), request.tags())), new EmptyResponse());
         },

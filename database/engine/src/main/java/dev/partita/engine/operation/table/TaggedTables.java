@@ -5,7 +5,6 @@ import dev.partita.base.arn.ResourcePath;
 import dev.partita.engine.metadata.StreamDescriptor;
 import dev.partita.engine.metadata.TableDescriptor;
 import dev.partita.engine.router.RequestRouter;
-import dev.partita.engine.router.ServerIdentity;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
 import dev.partita.model.api.ErrorType;
@@ -15,20 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the tables and streams that requests about tags name: by ARN, and only those of the
- * account.
- */
+/** Finds the tables and streams that requests about tags name by ARN. */
 public final class TaggedTables {
   /** A node of an earlier format would drop the tags of a stream when it rewrites the table. */
   private static final int STREAM_TAGS_FORMAT = 4;
 
   private final RequestRouter router;
-  private final ServerIdentity identity;
 
-  public TaggedTables(RequestRouter router, ServerIdentity identity) {
+  public TaggedTables(RequestRouter router) {
     this.router = router;
-    this.identity = identity;
   }
 
   /**
@@ -55,23 +49,15 @@ public final class TaggedTables {
   /**
    * The table or stream of an ARN.
    *
-   * @param operation its name, for the error
-   * @throws ApiException if there is none, or it is another account's
+   * @throws ApiException if there is none
    */
-  Tagged find(String operation, String arn) {
+  Tagged find(String arn) {
     if (!arn.startsWith(Arn.PREFIX)) {
       throw ApiException.validation("Invalid ResourceArn: ARNs must start with 'arn:': " + arn);
     }
-    Arn parsed = Arn.parse(arn);
-    ResourcePath path = parsed == null ? null : parsed.path();
-    if (parsed == null || path == null || !canHaveTags(path)) {
+    ResourcePath path = ResourcePath.ofArn(arn);
+    if (path == null || !canHaveTags(path)) {
       throw ApiException.invalidValues("Invalid ResourceArn: " + arn);
-    }
-    if (!parsed.account().equals(identity.accountId())) {
-      throw new ApiException(
-          new ApiError(
-              ErrorType.ACCESS_DENIED,
-              "User is not authorized to perform: dynamodb:" + operation + " on resource: " + arn));
     }
     TableDescriptor table = router.find(Objects.requireNonNull(path.table()));
     if (table != null && table.derived().load() == null) {

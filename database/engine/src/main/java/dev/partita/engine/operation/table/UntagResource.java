@@ -50,9 +50,9 @@ public final class UntagResource implements Operation<UntagResource.Request> {
       throw ApiException.validation("Atleast one Tag Key needs to be provided as Input.");
     }
     controlPlane.submit(
-        tables.find(name(), request.resourceArn()).table().name(),
+        tables.find(request.resourceArn()).table().name(),
         _ -> {
-          TaggedTables.Tagged tagged = tables.find(name(), request.resourceArn());
+          TaggedTables.Tagged tagged = tables.find(request.resourceArn());
           Map<String, String> tags = new LinkedHashMap<>(tagged.tags());
           request.tagKeys().forEach(tags::remove);
           return new TableChange(tagged.withTags(tags), new EmptyResponse());
