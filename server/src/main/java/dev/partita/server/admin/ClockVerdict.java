@@ -42,8 +42,8 @@ final class ClockVerdict {
         ? new ClusterVerdict(
             "degraded",
             problems,
-            "correct any wrong clock; then wait, or run 'partita admin confirm-clock' if deletion is"
-                + " held. --ignore-clocks skips this check. Besides that: "
+            "correct any wrong clock; then wait, or run 'partita admin confirm-clock' if"
+                + " deletion is held. --ignore-clocks skips this check. Besides that: "
                 + verdict.nextStep())
         : new ClusterVerdict(verdict.verdict(), problems, verdict.nextStep());
   }
