@@ -137,9 +137,13 @@ public final class Node implements AutoCloseable {
     if (links != null) {
       parts.open(links).start(); // They are closed before their receivers.
     }
-    boolean isListed = others != null && !others.regions().isEmpty();
-    startHttp(new TableFlows(gatekeeper.gate(new RegionSelector(routes, isListed))), tls);
+    startHttp(new TableFlows(gatekeeper.gate(new RegionSelector(routes, listsRegions()))), tls);
     services.forEach(this::listening);
+  }
+
+  private boolean listsRegions() {
+    RegionSettings others = configuration.regions();
+    return others != null && !others.regions().isEmpty();
   }
 
   private NodeShared share(
@@ -204,7 +208,7 @@ public final class Node implements AutoCloseable {
                 : Format1Migration.open(configuration.dataDirectory(), configuration.formats()));
     if (Files.exists(homeDirectory.path().resolve(RegionDirectories.NAME_FILE))) {
       RegionDirectories.check(homeDirectory, names.getFirst());
-      RegionDirectories.warnOfUnserved(homeDirectory, names);
+      RegionDirectories.checkUnserved(homeDirectory, names, listsRegions());
     }
     ClusterConfiguration cluster = configuration.cluster();
     boolean hasPeers = cluster != null && !cluster.others().isEmpty();

@@ -33,7 +33,11 @@ record ServerChoice(
 
   /** A server, and how to reach it. Without a trust, the platform's authorities apply. */
   record Server(
-      URI address, String region, Optional<Credentials> keys, Optional<ServerTrust> trust) {}
+      URI address,
+      String region,
+      boolean isRegionChosen,
+      Optional<Credentials> keys,
+      Optional<ServerTrust> trust) {}
 
   /**
    * Finds everything that the options leave open.
@@ -51,8 +55,9 @@ record ServerChoice(
             ? given
             : ServerAddress.parse(ServerAddress.configured(chosen).orElse(ServerAddress.DEFAULT));
     boolean isTls = "https".equals(address.getScheme());
-    String signed =
+    Optional<String> named =
         region(inFile.flatMap(file -> file.setting("region")).or(() -> chosen.setting("region")));
+    String signed = named.orElse("us-east-1");
     Optional<Credentials> keys =
         inFile.isPresent()
             ? Optional.of(
@@ -61,7 +66,8 @@ record ServerChoice(
                     .credentials(signed)
                     .withSource("[" + sectionName() + "] in " + credentialsFile))
             : keys(chosen, address, signed);
-    return new Server(address, signed, keys, trust(chosen, isTls || alsoUsesTls));
+    return new Server(
+        address, signed, named.isPresent(), keys, trust(chosen, isTls || alsoUsesTls));
   }
 
   private Optional<Credentials> keys(ProfileChoice chosen, URI address, String signed)
@@ -122,12 +128,11 @@ record ServerChoice(
         : Optional.empty();
   }
 
-  private String region(Optional<String> ofProfile) {
+  private Optional<String> region(Optional<String> ofProfile) {
     return Optional.ofNullable(region)
         .or(() -> variable("AWS_REGION"))
         .or(() -> variable("AWS_DEFAULT_REGION"))
-        .or(() -> ofProfile)
-        .orElse("us-east-1");
+        .or(() -> ofProfile);
   }
 
   private Optional<Credentials> variableKeys() {

@@ -72,7 +72,8 @@ public final class ServerOptions {
         new ServerChoice(environment, region, profile, credentials, caCertificate, unsigned);
     try {
       ServerChoice.Server server = choice.resolve(given, alsoUsesTls);
-      return new Endpoint(server.address(), server.region(), server.keys(), server.trust());
+      String signed = server.isRegionChosen() ? server.region() : HomeRegion.of(server.address());
+      return new Endpoint(server.address(), signed, server.keys(), server.trust());
     } catch (IOException failed) {
       throw new IllegalArgumentException(failed.getMessage(), failed);
     }

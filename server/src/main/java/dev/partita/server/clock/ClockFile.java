@@ -6,16 +6,14 @@ import dev.partita.storage.DamagedFileException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The file {@code CLOCK} of a data directory. Its loss or failure never stops the server. */
-public final class ClockFile {
+final class ClockFile {
   private static final Logger LOGGER = LoggerFactory.getLogger(ClockFile.class);
   private static final Pattern LINE =
       Pattern.compile(
@@ -27,14 +25,6 @@ public final class ClockFile {
 
   ClockFile(Path directory) {
     this.file = directory.resolve("CLOCK");
-  }
-
-  /** Copies the first record of damaged directories, so that salvage does not end a hold. */
-  public static void salvage(List<Path> damaged, Path target) {
-    damaged.stream()
-        .flatMap(directory -> Stream.ofNullable(new ClockFile(directory).read()))
-        .findFirst()
-        .ifPresent(new ClockFile(target)::write);
   }
 
   /** Null if there is no file; {@link ClockRecord#LOST} if it cannot be read. */

@@ -74,8 +74,13 @@ public final class RegionDirectories {
     }
   }
 
-  /** Warns of regions that have data in {@code home} but are not served. */
-  public static void warnOfUnserved(DataDirectory home, List<String> served) {
+  /**
+   * Warns of regions that have data in {@code home} but are not served.
+   *
+   * @param isListed whether the server refuses the clients of regions that it does not serve
+   * @throws DataDirectoryException if their clients would get the home region's tables instead
+   */
+  public static void checkUnserved(DataDirectory home, List<String> served, boolean isListed) {
     Path others = home.path().resolve(OTHERS);
     if (!Files.isDirectory(others)) {
       return;
@@ -87,13 +92,16 @@ public final class RegionDirectories {
               .filter(name -> RegionSettings.isName(name) && !served.contains(name))
               .sorted()
               .toList();
-      if (!unserved.isEmpty()) {
-        LOGGER.warn(
-            "Regions {} have data in {} but are not in --regions: their clients get region {}",
-            unserved,
-            others,
-            served.getFirst());
+      if (unserved.isEmpty()) {
+        return;
       }
+      if (!isListed) {
+        throw new DataDirectoryException(
+            "%s has the data of further regions: start with --regions %s,%s, or move them away"
+                .formatted(others, served.getFirst(), String.join(",", unserved)),
+            null);
+      }
+      LOGGER.warn("Regions {} have data in {} but are not in --regions", unserved, others);
     } catch (IOException failed) {
       throw new DataDirectoryException("failed to list " + others + ": " + failed, failed);
     }

@@ -178,7 +178,8 @@ public final class Settings {
                   + " time. Default: {default}.")
           .reference(
               "how many seconds a [step of the clock](../operate/deploy.md#clocks) must last, at"
-                  + " most, before data expires by the new time; 0 does not wait");
+                  + " most, before data expires by the new time; 0 does not wait. 28 days or more"
+                  + " need `partita admin confirm-clock`");
 
   public static final Setting<Long> VECTOR_GRAPH_MIN =
       define(

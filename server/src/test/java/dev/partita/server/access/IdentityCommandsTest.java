@@ -55,6 +55,7 @@ class IdentityCommandsTest {
     AccessHost host =
         new AccessHost(
             null,
+            /* isOpenByDefault= */ false,
             "127.0.0.1",
             directory,
             metadata.catalog(),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.ClusterId;
 import dev.partita.base.NodeId;
+import dev.partita.server.DirectorySalvage;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.cluster.ClusterConfiguration;
 import dev.partita.server.cluster.ClusterMember;
@@ -154,6 +155,21 @@ class ClockStepsTest {
     assertTrue(server.records(stream).contains("kept"));
     server.skip(Duration.ofDays(31));
     await(server::scan, items -> !items.contains("kept"));
+  }
+
+  @Test
+  void salvageKeepsAHold() throws IOException {
+    SteppedNode server = startServer();
+    server.createTable("items");
+    server.put("kept", DAY);
+    server.close();
+    DirectorySalvage.run(List.of(directory.resolve("single")), directory.resolve("new"), _ -> {});
+    SteppedNode salvaged = new SteppedNode(configuration("new").build());
+    nodes.add(salvaged);
+    salvaged.setError(STEP);
+    salvaged.start();
+    assertEquals(1, salvaged.metric(HELD));
+    assertTrue(salvaged.scan().contains("kept"));
   }
 
   @Test

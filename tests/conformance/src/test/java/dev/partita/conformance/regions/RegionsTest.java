@@ -265,6 +265,10 @@ class RegionsTest {
     assertTrue(Files.exists(data.resolve("regions/eu-west-1/VERSION")));
 
     NodeConfiguration.Builder alone = NodeConfiguration.builder().port(0).dataDirectory(data);
+    DataDirectoryException unlisted =
+        assertThrows(DataDirectoryException.class, () -> Node.start(alone.build()).close());
+    assertTrue(unlisted.getMessage().contains("--regions us-east-1,eu-west-1"), unlisted::toString);
+    Files.move(data.resolve("regions/eu-west-1"), data.resolve("moved"));
     try (Node node = Node.start(alone.build())) {
       assertEquals(new Node.Contents(1, 1), node.contents());
     }
