@@ -5,12 +5,14 @@ import static dev.partita.cli.BackupServer.US;
 import static dev.partita.cli.BackupServer.assertContains;
 import static dev.partita.cli.BackupServer.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.partita.backup.encryption.KeyFile;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.setting.Settings;
 import dev.partita.storage.Directories;
+import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,6 +145,49 @@ class BackupCommandsTest {
       assertEquals(List.of("orders"), rebuilt.tables(US));
       assertEquals(List.of("stock"), rebuilt.tables(EU));
       rebuilt.backup(0, "restore --all --accept-omissions");
+    }
+  }
+
+  @Test
+  void aBackupThatAnotherRegionRestoresIsNotDeleted() throws Exception {
+    try (BackupServer server = start(US, EU)) {
+      server.create(US, "orders");
+      server.call(US, "PutItem", "{'TableName':'orders','Item':{'p':{'S':'1'}}}");
+      String arn = lastLine(server.backup(0, "create orders"));
+      // The restore keeps retrying while the data files cannot be opened.
+      Path data = store.resolve("archive/data");
+      Files.move(data, store.resolve("away"));
+      Files.createSymbolicLink(data, data);
+      server.call(EU, "RestoreTableFromBackup", "{'TargetTableName':'copy','BackupArn':'%s'}", arn);
+      IOException refused =
+          assertThrows(
+              IOException.class, () -> server.call(US, "DeleteBackup", "{'BackupArn':'%s'}", arn));
+      assertContains(refused.getMessage(), "Backup is being used to restore");
+    }
+  }
+
+  @Test
+  void aCopyOfADataDirectoryDoesNotStartWithTheOriginalsStore(@TempDir Path homes)
+      throws Exception {
+    Path original = homes.resolve("original");
+    new BackupServer(configuration().dataDirectory(original)).close();
+    Path renamed = Files.move(original, original.resolveSibling("renamed"));
+    new BackupServer(configuration().dataDirectory(renamed)).close();
+    for (String name : List.of("staging", "moved")) {
+      Path copy = homes.resolve(name);
+      assertEquals(
+          0, new ProcessBuilder("cp", "-a", renamed.toString(), copy.toString()).start().waitFor());
+      NodeConfiguration.Builder settings = configuration().dataDirectory(copy);
+      StorageException refused =
+          assertThrows(StorageException.class, () -> new BackupServer(settings).close());
+      assertContains(refused.getMessage(), "is a copy", copy.resolve("ORIGIN").toString());
+      if (name.equals("moved")) {
+        Files.delete(copy.resolve("ORIGIN"));
+      } else {
+        settings.backup(new BackupSettings(store.toString(), "other", "", 1 << 30));
+      }
+      new BackupServer(settings).close();
+      new BackupServer(settings).close();
     }
   }
 

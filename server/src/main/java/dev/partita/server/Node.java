@@ -211,6 +211,9 @@ public final class Node implements AutoCloseable {
       RegionDirectories.checkUnserved(homeDirectory, names, listsRegions());
     }
     ClusterConfiguration cluster = configuration.cluster();
+    if (cluster == null && !homeDirectory.isInMemoryMode()) {
+      OriginFile.claim(homeDirectory.path(), configuration.backup());
+    }
     boolean hasPeers = cluster != null && !cluster.others().isEmpty();
     ClockWatch watch = parts.open(new ClockWatch(clock, configuration.dataDirectory(), hasPeers));
     List<Region> regions = new ArrayList<>();

@@ -34,7 +34,8 @@ public final class Settings {
           .option("ADDRESS", "Address to listen on. Default: {default}; 0.0.0.0 for all.")
           .reference(
               "listen address. The default also listens on ::1; `0.0.0.0` means all addresses."
-                  + " Beyond loopback, a server [needs `auth`](../operate/security.md#modes)");
+                  + " Beyond loopback, a server that keeps data"
+                  + " [needs `auth`](../operate/security.md#modes)");
 
   public static final Setting<Integer> PORT =
       define("port", Parser.PORT, "8000")
@@ -102,7 +103,8 @@ public final class Settings {
               Parser.text("[a-z0-9-]{1,64}", "is not a region (lower-case letters, digits and -)"),
               "us-east-1")
           .option("NAME", "Default: {default}.")
-          .reference("the region in ARNs; clients may use any");
+          .reference(
+              "the region in ARNs; clients may use any, except with `regions` or in mode `required`");
 
   public static final Setting<String> ACCOUNT_ID =
       define("account-id", Parser.text("[0-9]{12}", "is not twelve digits"), Arn.DEFAULT_ACCOUNT)

@@ -265,6 +265,7 @@ class BackupFaultsTest {
     server.close();
     Files.move(data, directory.resolve("new"));
     Files.move(old, data);
+    Files.delete(data.resolve("ORIGIN"));
     launch();
     Patience.await("the gap is reported", () -> logged("has a gap"));
     backups.awaitArchived(table, Backups.moment());

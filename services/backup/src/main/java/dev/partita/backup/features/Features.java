@@ -58,7 +58,7 @@ public final class Features implements BackupHost.Extensions {
         new CreateBackup(host),
         new DescribeBackup(host),
         new ListBackups(host),
-        new DeleteBackup(host),
+        new DeleteBackup(host, sources),
         new RestoreTableFromBackup(host, sources),
         new UpdateContinuousBackups(host),
         new DescribeRecovery(host),

@@ -4,6 +4,7 @@ import dev.partita.backup.BackupHost;
 import dev.partita.backup.BackupOperation;
 import dev.partita.backup.BackupService;
 import dev.partita.backup.archive.Manifest;
+import dev.partita.backup.restore.RestoreSources;
 import dev.partita.backup.restore.Restores;
 import dev.partita.model.api.AnswerMembers;
 import dev.partita.model.api.ApiException;
@@ -14,12 +15,16 @@ import dev.partita.model.member.Slots;
 import dev.partita.model.member.StructureBinding;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /** DeleteBackup. */
 public final class DeleteBackup extends BackupOperation<String> {
 
-  public DeleteBackup(BackupHost host) {
+  private final RestoreSources sources;
+
+  public DeleteBackup(BackupHost host, RestoreSources sources) {
     super(host, "DeleteBackup");
+    this.sources = sources;
   }
 
   @Override
@@ -38,7 +43,7 @@ public final class DeleteBackup extends BackupOperation<String> {
     return service.exclusive(() -> delete(context, arn, service));
   }
 
-  private static AnswerMembers delete(RequestContext context, String arn, BackupService service)
+  private AnswerMembers delete(RequestContext context, String arn, BackupService service)
       throws IOException {
     Manifest backup = BackupArn.parse(arn).find(context, service, /* inStore= */ false);
     BackupDescriptions deleted =
@@ -51,7 +56,9 @@ public final class DeleteBackup extends BackupOperation<String> {
               + ". It will automatically expire on "
               + Instant.ofEpochMilli(deleted.expiryMillis()));
     }
-    if (new Restores(service).isReading(backup.backupArn())) {
+    if (Stream.concat(
+            Stream.of(service.engine()), sources.served().values().stream().map(BackupHost::engine))
+        .anyMatch(region -> Restores.isReading(region, backup.backupArn()))) {
       throw error(ErrorType.BACKUP_IN_USE, "Backup is being used to restore table: " + arn);
     }
     service.archiver().delete(backup.id());

@@ -91,7 +91,7 @@ public final class Restores implements JobType<RestoreJob> {
       UnaryOperator<TableDescriptor> settings)
       throws IOException {
     checkAbsent(target.tableName());
-    if (backupArn != null && isReading(backupArn)) {
+    if (backupArn != null && isReading(engine, backupArn)) {
       throw BackupOperation.error(
           ErrorType.BACKUP_IN_USE, "Backup is being used to restore another table: " + backupArn);
     }
@@ -132,7 +132,7 @@ public final class Restores implements JobType<RestoreJob> {
   }
 
   /** Whether a table is being restored from a backup. */
-  public boolean isReading(String backupArn) {
+  public static boolean isReading(EngineAccess engine, String backupArn) {
     return engine.catalog().tables().values().stream()
         .map(table -> table.derived().load())
         .anyMatch(load -> load != null && backupArn.equals(load.sourceBackupArn()));
