@@ -344,7 +344,10 @@ final class TriggersCommand implements Callable<Integer> {
           err.println("partita triggers: there is no program " + command.getFirst());
           return 1;
         }
-        return run(settings, new CommandTarget(command, reports, System.out, System.err), err);
+        return run(
+            settings,
+            new CommandTarget(command, sdkEndpoint(settings), reports, System.out, System.err),
+            err);
       }
       Duration timeout = settings.failures().deliveryTimeout();
       try (HttpTarget http = new HttpTarget(target, headers(), reports, timeout)) {
@@ -400,11 +403,7 @@ final class TriggersCommand implements Callable<Integer> {
             failures.reportsItemFailures);
     FunctionTarget target;
     try {
-      // AWS serves streams on a host of their own, and the handler's SDK finds AWS by itself.
-      URI address = settings.source().endpoint();
-      target =
-          FunctionTarget.start(
-              code, AwsHosts.isAws(address) ? null : address, System.out, System.err);
+      target = FunctionTarget.start(code, sdkEndpoint(settings), System.out, System.err);
     } catch (IOException failed) {
       err.println(Printable.line("partita triggers: " + failed.getMessage()));
       return 1;
@@ -412,6 +411,12 @@ final class TriggersCommand implements Callable<Integer> {
     try (target) {
       return run(settings, target, err);
     }
+  }
+
+  /** AWS serves streams on a host of their own, and an SDK finds AWS by itself. */
+  private static @Nullable URI sdkEndpoint(TriggerSettings settings) {
+    URI address = settings.source().endpoint();
+    return AwsHosts.isAws(address) ? null : address;
   }
 
   /** Returns when the stream has ended, or after a signal to stop. */

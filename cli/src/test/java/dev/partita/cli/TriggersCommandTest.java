@@ -71,6 +71,13 @@ class TriggersCommandTest extends CommandFixture {
   }
 
   @Test
+  void theSdkOfACommandUsesTheStreamsServer() throws IOException {
+    Files.writeString(directory.resolve("script"), "cat; echo $AWS_ENDPOINT_URL_DYNAMODB >$0.out");
+    run(0, triggers + "sh @/script");
+    assertEquals(address, Files.readString(directory.resolve("script.out")).strip());
+  }
+
+  @Test
   void aCheckpointOfAnEarlierReleaseGoesToItsNextConsumer() throws IOException {
     run(0, triggers + "sh -c cat>@/events");
     String text = Files.readString(checkpoint());

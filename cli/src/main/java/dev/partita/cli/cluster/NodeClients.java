@@ -6,6 +6,7 @@ import dev.partita.cli.options.AdminClient;
 import dev.partita.cli.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.file.Path;
 
 /** Finds the node that a command calls if {@code --endpoint} names none. */
@@ -29,13 +30,26 @@ final class NodeClients {
     throw new IOException("no node of the cluster in " + cluster.directory() + state);
   }
 
-  /** Prefers a local cluster, and prints the address, because the user may have meant the other. */
+  /**
+   * The configured server, or the local cluster to which it belongs. Prints the address.
+   *
+   * @throws IOException also if the directory has a cluster and another server is configured
+   */
   static AdminClient ofDirectoryOrConfiguration(
       Path directory, AccessOptions access, PrintWriter errors) throws IOException {
-    AdminClient client =
-        LocalCluster.isIn(directory)
-            ? ofAnyNode(LocalCluster.open(directory), access)
-            : access.client(null);
+    AdminClient client = access.client(null);
+    if (LocalCluster.isIn(directory)) {
+      LocalCluster cluster = LocalCluster.open(directory);
+      URI named = client.endpoint();
+      if (!String.valueOf(named.getHost()).matches("localhost|127\\.0\\.0\\.1|\\[::1]")
+          || cluster.nodes().stream()
+              .noneMatch(node -> node.address().getPort() == named.getPort())) {
+        throw new IOException(
+            "the environment names %s, but %s has another cluster; give --data or --endpoint"
+                .formatted(named, directory));
+      }
+      client = ofAnyNode(cluster, access);
+    }
     errors.println("partita cluster: using " + Printable.line(client.endpoint().toString()));
     errors.flush();
     return client;

@@ -117,20 +117,21 @@ public final class VariablesCommand implements Callable<Integer> {
     }
     Deployment deployment = deployment(command);
     Project project = new Project(template.read(null, deployment, environment), report);
-    List<LambdaFunction> functions;
+    Map<String, Map<String, String>> all = new LinkedHashMap<>();
     try {
-      functions = LambdaFunction.select(project.readFunctions(source), selected);
+      List<LambdaFunction> functions =
+          LambdaFunction.select(project.readFunctions(source), selected);
+      if (functions.isEmpty()) {
+        report.accept("warning: " + source + " defines no function");
+      }
+      TemplateFunctions.warn(project, functions, environment, report);
+      for (LambdaFunction function : functions) {
+        all.put(function.path(), variables(function, deployment, report));
+      }
     } catch (IOException failed) {
       report.accept(FileErrors.message(failed));
       return 1;
     }
-    if (functions.isEmpty()) {
-      report.accept("warning: " + source + " defines no function");
-    }
-    TemplateFunctions.warn(project, functions, environment, report);
-    Map<String, Map<String, String>> all = new LinkedHashMap<>();
-    functions.forEach(
-        function -> all.put(function.path(), variables(function, deployment, report)));
     if (format == Format.JSON) {
       command.getOut().println(new JsonTree(all).json());
     } else {
@@ -141,23 +142,26 @@ public final class VariablesCommand implements Callable<Integer> {
   }
 
   private Map<String, String> variables(
-      LambdaFunction function, Deployment deployment, Consumer<String> report) {
+      LambdaFunction function, Deployment deployment, Consumer<String> report) throws IOException {
     String caller = caller();
     Map<String, String> variables = FunctionVariables.of(function, environment, caller, deployment);
-    variables.forEach((name, value) -> {
-      String start = "warning: %s: %s ".formatted(function.path(), name);
-      if (endpoint == null && AwsEndpoints.occursIn(value)) {
-        report.accept(start + "names DynamoDB on AWS; --endpoint replaces it");
+    if (endpoint != null) {
+      return AwsEndpoints.redirect(variables, endpoint);
+    }
+    for (Map.Entry<String, String> variable : variables.entrySet()) {
+      String name = function.path() + ": " + variable.getKey();
+      String value = variable.getValue();
+      if (AwsEndpoints.occursIn(value)) {
+        throw new IOException(name + " names DynamoDB on AWS; give --endpoint to replace it");
       }
-      if (endpoint == null
-          && mayBeFork()
-          && value.replace(":" + caller + ":", "").contains(caller)) {
+      if (mayBeFork() && value.replace(":" + caller + ":", "").contains(caller)) {
         report.accept(
-            start
-                + "contains the account's id, but a fork keeps its tables' names; give --endpoint");
+            "warning: "
+                + name
+                + " contains the account's id, but a fork keeps its tables' names; give --endpoint");
       }
-    });
-    return endpoint == null ? variables : AwsEndpoints.redirect(variables, endpoint);
+    }
+    return variables;
   }
 
   private String caller() {

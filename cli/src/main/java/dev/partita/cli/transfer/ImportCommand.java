@@ -203,8 +203,9 @@ public final class ImportCommand implements Callable<Integer> {
       }
     }
     ExportFolder.requireOrder(exports);
-    if (found.isEmpty() && !files.isEmpty()) {
-      report.accept("warning: there is no file with items in " + files);
+    // A manifest or a dump's schema shows that the table was empty.
+    if (found.isEmpty() && !files.isEmpty() && exports.isEmpty() && schemaFiles.isEmpty()) {
+      throw new IOException("there is no file with items in " + files);
     }
     if (found.size() > 1 && (fromLine > 1 || fromRecord > 1)) {
       throw new IOException("--from-line and --from-record need a single file, not a manifest");

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.cli.options.AccessOptions;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +57,22 @@ class LocalClusterTest {
     LocalCluster cluster = new LocalCluster(directory, 1, 8000);
     cluster.write("512M", 0, "required", /* tls= */ false);
     assertEquals(List.of("--auth", "required"), cluster.node(1).command("partita").subList(4, 6));
+  }
+
+  @Test
+  void aLocalClusterDoesNotStandInForAnotherConfiguredServer() throws IOException {
+    new LocalCluster(directory, 1, 1).write("512M", 0, null, /* tls= */ false);
+    assertTrue(failureWith("http://127.0.0.1:9").contains("--data or --endpoint"));
+    assertTrue(failureWith("http://localhost:1").contains("no node of the cluster"));
+  }
+
+  private String failureWith(String endpoint) {
+    AccessOptions access = new AccessOptions(Map.of("AWS_ENDPOINT_URL", endpoint));
+    PrintWriter errors = new PrintWriter(new StringWriter());
+    return assertThrows(
+            IOException.class,
+            () -> NodeClients.ofDirectoryOrConfiguration(directory, access, errors))
+        .getMessage();
   }
 
   @Test

@@ -45,6 +45,12 @@ class OmissionsTest extends TransferFixture {
   }
 
   @Test
+  void aDirectoryWithoutItemsIsNoSuccessfulImport() throws Exception {
+    imports(1, create("nothing"), Files.createDirectory(directory.resolve("unmounted")));
+    assertPrinted("there is no file with items in");
+  }
+
+  @Test
   void otherKeysOrIndexesAreShown() throws Exception {
     String schema = SCHEMA.formatted("shaped", INDEX);
     write("shaped.json", schema);

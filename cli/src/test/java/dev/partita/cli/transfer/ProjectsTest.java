@@ -216,7 +216,7 @@ class ProjectsTest extends TransferFixture {
                 Properties:
                   Environment: {Variables: {URL: "https://dynamodb.ca-central-1.amazonaws.com"}}
             """);
-    run(0, new VariablesCommand(Map.of()), sam);
+    run(1, new VariablesCommand(Map.of()), sam);
     assertPrinted("F: URL names DynamoDB on AWS");
     run(0, new VariablesCommand(Map.of()), sam, "--endpoint", "http://127.0.0.1:1/");
     assertPrinted("export URL='http://127.0.0.1:1'");

@@ -5,12 +5,14 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a command for each batch. Its standard input is the event that a Lambda function would
@@ -24,6 +26,7 @@ public final class CommandTarget implements TriggerHandler {
   private static final Duration TERMINATION_MAX = Duration.ofSeconds(2);
 
   private final List<String> command;
+  private final @Nullable URI dynamoDb;
   private final boolean reportsItemFailures;
   private final OutputStream out;
   private final OutputStream err;
@@ -39,10 +42,26 @@ public final class CommandTarget implements TriggerHandler {
    */
   public CommandTarget(
       List<String> command, boolean reportsItemFailures, OutputStream out, OutputStream err) {
+    this(command, null, reportsItemFailures, out, err);
+  }
+
+  /**
+   * The same, and points the command's AWS SDK at a server, unless a variable of this process names
+   * one.
+   *
+   * @param dynamoDb null to leave the SDK alone
+   */
+  public CommandTarget(
+      List<String> command,
+      @Nullable URI dynamoDb,
+      boolean reportsItemFailures,
+      OutputStream out,
+      OutputStream err) {
     if (command.isEmpty()) {
       throw new IllegalArgumentException("the command is empty");
     }
     this.command = List.copyOf(command);
+    this.dynamoDb = dynamoDb;
     this.reportsItemFailures = reportsItemFailures;
     this.out = out;
     this.err = err;
@@ -76,8 +95,10 @@ public final class CommandTarget implements TriggerHandler {
 
   @Override
   public DeliveryOutcome handle(StreamBatch batch) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(ProcessText.command(command, Map.of(), ProcessText.LOCALE)).start();
+    ProcessBuilder builder =
+        new ProcessBuilder(ProcessText.command(command, Map.of(), ProcessText.LOCALE));
+    SdkEndpoint.setDefault(builder.environment(), dynamoDb);
+    Process process = builder.start();
     Output output = new Output();
     try (CommandInput input = new CommandInput(process, batch.eventJson())) {
       Thread printed = thread("out", () -> drain(process.getInputStream(), output, true));

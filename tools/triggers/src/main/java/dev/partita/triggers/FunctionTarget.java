@@ -132,9 +132,7 @@ public final class FunctionTarget implements TriggerHandler, AutoCloseable {
     Map<String, String> inherited = builder.environment();
     Map<String, String> variables = lambdaVariables();
     if (ownVariables == null) {
-      if (dynamoDb != null && inherited.getOrDefault("AWS_ENDPOINT_URL", "").isEmpty()) {
-        variables.put("AWS_ENDPOINT_URL_DYNAMODB", dynamoDb.toString());
-      }
+      SdkEndpoint.setDefault(inherited, dynamoDb);
       variables.keySet().removeAll(inherited.keySet());
     } else {
       inherited.keySet().removeIf(name -> NOT_INHERITED.matcher(name).matches());
