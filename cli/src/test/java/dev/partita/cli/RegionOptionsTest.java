@@ -41,7 +41,7 @@ class RegionOptionsTest {
   @Test
   void aRegionMayHaveSeveralAddresses() throws Exception {
     LinkSettings links =
-        read("--host 0.0.0.0 --links b=one,b=[::1]:9,a=two:1 --link-certificates c")
+        read("--host 0.0.0.0 --auth open --links b=one,b=[::1]:9,a=two:1 --link-certificates c")
             .regions()
             .links();
     assertEquals(InetSocketAddress.createUnresolved("0.0.0.0", 8200), links.listen());

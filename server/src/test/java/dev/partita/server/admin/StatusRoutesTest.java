@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The members of the status of a node and of a cluster, in their released order. */
 class StatusRoutesTest {
-  private static final String COMMON = "Region Time UptimeSeconds TestControls Version Commit ";
+  private static final String COMMON =
+      "Region Time UptimeSeconds TestControls EncryptedDisks Version Commit ";
 
   @TempDir private Path directory;
   private final HttpClient http = HttpClient.newHttpClient();

@@ -39,7 +39,8 @@ class SettingsTest {
   void theHelpShowsTheDefault() {
     assertEquals("Default: 8000; 0 lets the system choose.", Settings.PORT.help());
     assertEquals("Where data is kept. Default: partita-data.", Settings.DATA.help());
-    assertEquals("Log every request on one line.", Settings.LOG_REQUESTS.help());
+    assertEquals(
+        "Log the operation, tables and outcome of every request.", Settings.LOG_REQUESTS.help());
     assertEquals("Its private key in PEM.", Settings.TLS_KEY.help());
   }
 
