@@ -111,6 +111,19 @@ public final class Policy {
     return List.copyOf(arns);
   }
 
+  /**
+   * Whether an Allow names this user or role or one of its sessions, or a Deny exempts it by name.
+   */
+  public boolean grantsTo(String arn) {
+    return statements.stream()
+        .anyMatch(statement -> {
+          Principals principals = statement.principals();
+          return principals != null
+              && statement.decision().allowed() != principals.negated()
+              && principals.names(arn);
+        });
+  }
+
   /** The services that it names as principals, sorted. */
   public List<String> services() {
     return statements.stream()

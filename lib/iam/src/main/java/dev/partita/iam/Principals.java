@@ -81,6 +81,12 @@ record Principals(boolean negated, boolean everyone, Set<String> arns, Set<Strin
         && text.chars().allMatch(digit -> digit >= '0' && digit <= '9');
   }
 
+  /** Whether it lists this user or role, or a session of the role. */
+  boolean names(String arn) {
+    String sessions = arn.replace(":iam::", ":sts::").replace(":role/", ":assumed-role/") + "/";
+    return arns.contains(arn) || arns.stream().anyMatch(each -> each.startsWith(sessions));
+  }
+
   Match match(Principal caller) {
     boolean role = everyone || arns.contains(caller.principalArn());
     boolean itself = arns.contains(caller.arn());

@@ -167,7 +167,7 @@ public final class AccessControl implements AutoCloseable {
     return host.directory().resolve(AccessFiles.CREDENTIALS);
   }
 
-  /** Lets {@code partita iam explain} use the tags and resource policies of a region's tables. */
+  /** Lets {@code partita iam} use the tags and resource policies of a region's tables. */
   public void explainWith(String region, TableAccess access) {
     tables.put(region, access);
   }
@@ -244,7 +244,12 @@ public final class AccessControl implements AutoCloseable {
 
       @Override
       public boolean isOpenByDefault() {
-        return host.isOpenByDefault() && checksNothing();
+        return host.keepsData() && host.settings().mode() == null && checksNothing();
+      }
+
+      @Override
+      public boolean keepsData() {
+        return host.keepsData();
       }
     };
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What access control needs from its node.
  *
- * @param isOpenByDefault whether the server keeps data, and no setting says who may use it
+ * @param keepsData whether the server has a data directory and does not stand in for DynamoDB Local
  * @param host the configured listen address
  * @param directory the data directory
  * @param catalog that of the home region
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record AccessHost(
     AccessSettings settings,
-    boolean isOpenByDefault,
+    boolean keepsData,
     String host,
     Path directory,
     TableCatalog catalog,

@@ -16,6 +16,7 @@ import dev.partita.access.identity.KeyRing;
 import dev.partita.access.identity.Members;
 import dev.partita.access.identity.Setup;
 import dev.partita.access.identity.SetupCommands;
+import dev.partita.access.resource.CatalogPolicies;
 import dev.partita.access.signature.AuthenticationException;
 import dev.partita.access.signature.AuthenticationException.Kind;
 import dev.partita.access.signature.Credential;
@@ -24,13 +25,17 @@ import dev.partita.access.sts.TokenService;
 import dev.partita.base.Clock;
 import dev.partita.engine.leadercall.RetryPolicy;
 import dev.partita.engine.metadata.AccessRecords;
+import dev.partita.engine.router.ServerIdentity;
 import dev.partita.http.RequestHandler;
+import dev.partita.iam.Policy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -69,7 +74,8 @@ final class AccessService implements AccessState {
     RequestHandler tokens =
         new TokenService(this, authenticator, enforcer, clock, host.catalog()::format);
     this.gate = new Gate(this, authenticator, enforcer, host.regions(), clock, tokens);
-    Map<String, Command> byName = Command.all(authenticator::lastUse);
+    Map<String, Command> byName =
+        Command.all(authenticator::lastUse, () -> resourcePolicies(host, tables));
     byName.put("status", Command.reading((edit, _) -> status(edit)));
     byName.put("explain", new ExplainCommand(host, tables).command());
     this.commands =
@@ -96,6 +102,17 @@ final class AccessService implements AccessState {
           .warn("Moved the damaged key file to {}: {}", kept, damaged.getMessage());
       return new KeyRing(file);
     }
+  }
+
+  /** A cluster has one region, and its leader may get commands before {@code tables} is filled. */
+  private static Stream<Policy> resourcePolicies(AccessHost host, Map<String, TableAccess> tables) {
+    ServerIdentity home = new ServerIdentity(host.regions().getFirst(), host.accountId());
+    return Stream.concat(
+            Stream.of(new CatalogPolicies(host.catalog(), home)),
+            host.regions().stream()
+                .skip(1)
+                .map(region -> Objects.requireNonNull(tables.get(region)).storedPolicies()))
+        .flatMap(CatalogPolicies::all);
   }
 
   private Map<String, Object> status(Edit edit) {

@@ -58,7 +58,7 @@ class AdministratorFileTest {
         AccessControl.start(
             new AccessHost(
                 new AccessSettings(mode, null),
-                /* isOpenByDefault= */ false,
+                /* keepsData= */ false,
                 "127.0.0.1",
                 data,
                 metadata.catalog(),

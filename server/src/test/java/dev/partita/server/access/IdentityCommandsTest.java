@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class IdentityCommandsTest {
     AccessHost host =
         new AccessHost(
             null,
-            /* isOpenByDefault= */ false,
+            /* keepsData= */ false,
             "127.0.0.1",
             directory,
             metadata.catalog(),
@@ -67,7 +68,8 @@ class IdentityCommandsTest {
             null,
             FakeMetadata.HERE,
             () -> true);
-    commands = new IdentityCommands(host, null, null, null, Command.all(_ -> 0), AT_ONCE);
+    commands =
+        new IdentityCommands(host, null, null, null, Command.all(_ -> 0, Stream::empty), AT_ONCE);
   }
 
   @AfterEach

@@ -55,6 +55,11 @@ public interface Enforcement {
     return false;
   }
 
+  /** Whether the server is not one for tests, so that it may be closed later. */
+  default boolean keepsData() {
+    return false;
+  }
+
   /** The limit of what all policies cache; null for none. */
   @Internal
   default @Nullable SelectionBudget selections() {

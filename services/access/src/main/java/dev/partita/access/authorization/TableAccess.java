@@ -1,6 +1,7 @@
 package dev.partita.access.authorization;
 
 import dev.partita.access.identity.AuthMode;
+import dev.partita.access.resource.CatalogPolicies;
 import dev.partita.access.resource.PolicyAuthors;
 import dev.partita.access.resource.ResourcePolicies;
 import dev.partita.base.Clock;
@@ -151,6 +152,11 @@ public final class TableAccess {
     return authorization().explain(requester, action, resourceArn, extra);
   }
 
+  /** The resource policies of this region. */
+  public CatalogPolicies storedPolicies() {
+    return new CatalogPolicies(catalog, identity);
+  }
+
   /** The authorizer for other services of this region. */
   public Authorizer authorizer() {
     return authorizer;
@@ -181,8 +187,8 @@ public final class TableAccess {
 
   private record Authors(Enforcement enforcement, Authorizer authorizer) implements PolicyAuthors {
     @Override
-    public AuthMode mode() {
-      return enforcement.mode();
+    public boolean isOpenForTests() {
+      return enforcement.mode() == AuthMode.OPEN && !enforcement.keepsData();
     }
 
     @Override

@@ -1,10 +1,13 @@
 package dev.partita.access.identity;
 
+import dev.partita.iam.Policy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * A command of {@code partita iam}.
@@ -33,13 +36,16 @@ public record Command(boolean changes, List<String> members, Action action) {
    * The commands on stored identities, by name.
    *
    * @param lastUse when this node last verified a key, in milliseconds since 1970; 0 for never
+   * @param resourcePolicies those of all regions of the process, each named after its resource
    */
-  public static Map<String, Command> all(ToLongFunction<String> lastUse) {
+  public static Map<String, Command> all(
+      ToLongFunction<String> lastUse, Supplier<Stream<Policy>> resourcePolicies) {
+    StoredPolicies stored = new StoredPolicies(resourcePolicies);
     Map<String, Command> commands = new TreeMap<>();
-    SetupCommands.addTo(commands);
-    UserCommands.addTo(commands);
+    SetupCommands.addTo(commands, stored);
+    UserCommands.addTo(commands, stored);
     new KeyCommands(lastUse).addTo(commands);
-    RoleCommands.addTo(commands);
+    RoleCommands.addTo(commands, stored);
     PolicyCommands.addTo(commands);
     return commands;
   }

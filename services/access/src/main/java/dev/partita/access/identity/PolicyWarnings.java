@@ -40,7 +40,7 @@ public final class PolicyWarnings {
    * @throws PolicyException if such a key widens access
    */
   public static Policy failingClosed(Policy policy) {
-    List<String> keys = policy.wideningKeys(key -> !isSupplied(key));
+    List<String> keys = wideningKeys(policy);
     if (!keys.isEmpty()) {
       throw new PolicyException(
           "Partita never supplies the condition key "
@@ -48,6 +48,10 @@ public final class PolicyWarnings {
               + ", so the policy would allow more than it says. Correct the key or remove its use");
     }
     return policy;
+  }
+
+  static List<String> wideningKeys(Policy policy) {
+    return policy.wideningKeys(key -> !isSupplied(key));
   }
 
   /** One line for each such key of a policy that was just parsed. */

@@ -12,12 +12,14 @@ final class RoleCommands {
 
   private RoleCommands() {}
 
-  static void addTo(Map<String, Command> commands) {
+  static void addTo(Map<String, Command> commands, StoredPolicies stored) {
     commands.put(
         "create-role", Command.changing(RoleCommands::create, "RoleName", TRUST, SECONDS, "Tags"));
     commands.put(
         "update-role", Command.changing(RoleCommands::update, "RoleName", TRUST, SECONDS, "Tags"));
-    commands.put("delete-role", Command.changing(RoleCommands::delete, "RoleName"));
+    commands.put(
+        "delete-role",
+        Command.changing((edit, members) -> delete(edit, members, stored), "RoleName"));
     commands.put("list-roles", Command.reading((edit, _) -> list(edit)));
   }
 
@@ -52,8 +54,15 @@ final class RoleCommands {
     return PolicyCommands.document(PolicyKind.TRUST, members.text(TRUST));
   }
 
-  private static Map<String, Object> delete(Edit edit, Members members) throws CommandException {
-    edit.delete(edit.role(members));
+  private static Map<String, Object> delete(Edit edit, Members members, StoredPolicies stored)
+      throws CommandException {
+    Role role = edit.role(members);
+    String revocation =
+        "To stop new sessions now, run 'partita iam roles update "
+            + role.profile().name()
+            + " --trust FILE'; to stop current ones, attach a policy that denies everything";
+    stored.checkDeletion(edit, "role", role.profile(), revocation);
+    edit.delete(role);
     return Members.object();
   }
 

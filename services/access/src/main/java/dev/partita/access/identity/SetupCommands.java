@@ -20,9 +20,10 @@ public final class SetupCommands {
 
   private SetupCommands() {}
 
-  static void addTo(Map<String, Command> commands) {
+  static void addTo(Map<String, Command> commands, StoredPolicies stored) {
     commands.put(
-        "set-mode", Command.changing((edit, members) -> setMode(edit, mode(members)), "Mode"));
+        "set-mode",
+        Command.changing((edit, members) -> chooseMode(edit, mode(members), stored), "Mode"));
     commands.put("create-metrics-token", Command.changing(SetupCommands::createToken, "TokenName"));
     commands.put("delete-metrics-token", Command.changing(SetupCommands::deleteToken, "TokenName"));
     commands.put("list-metrics-tokens", Command.reading((edit, _) -> listTokens(edit)));
@@ -48,6 +49,17 @@ public final class SetupCommands {
       throw CommandException.invalid("Mode must be open, warn or required");
     }
     return mode;
+  }
+
+  /**
+   * {@link #RAISE_MODE} has no such check: stored data must open, and closed is safer than open.
+   */
+  private static Map<String, Object> chooseMode(Edit edit, AuthMode mode, StoredPolicies stored)
+      throws CommandException, IOException {
+    if (mode == AuthMode.REQUIRED) {
+      stored.checkFailingClosed(edit.before());
+    }
+    return setMode(edit, mode);
   }
 
   private static Map<String, Object> setMode(Edit edit, AuthMode mode) throws IOException {

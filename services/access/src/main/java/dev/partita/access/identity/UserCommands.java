@@ -9,11 +9,13 @@ final class UserCommands {
 
   private UserCommands() {}
 
-  static void addTo(Map<String, Command> commands) {
+  static void addTo(Map<String, Command> commands, StoredPolicies stored) {
     commands.put("create-user", Command.changing(UserCommands::create, "UserName", "Tags"));
     commands.put(
         "update-user", Command.changing(UserCommands::update, "UserName", "Tags", "Enabled"));
-    commands.put("delete-user", Command.changing(UserCommands::delete, "UserName"));
+    commands.put(
+        "delete-user",
+        Command.changing((edit, members) -> delete(edit, members, stored), "UserName"));
     commands.put("list-users", Command.reading((edit, _) -> list(edit)));
   }
 
@@ -40,8 +42,14 @@ final class UserCommands {
     return describe(edit, next);
   }
 
-  private static Map<String, Object> delete(Edit edit, Members members) throws CommandException {
-    edit.delete(ordinary(edit, members));
+  private static Map<String, Object> delete(Edit edit, Members members, StoredPolicies stored)
+      throws CommandException {
+    User user = ordinary(edit, members);
+    String revocation =
+        "To revoke its access now, run 'partita iam users disable %s'"
+            .formatted(user.profile().name());
+    stored.checkDeletion(edit, "user", user.profile(), revocation);
+    edit.delete(user);
     return Members.object();
   }
 

@@ -1,14 +1,13 @@
 package dev.partita.access.resource;
 
-import dev.partita.access.identity.AuthMode;
 import dev.partita.iam.Policy;
 import dev.partita.model.api.RequestContext;
 import java.util.Map;
 
 /** What the checks of a new resource policy need to know about principals. */
 public interface PolicyAuthors {
-  /** The mode in force. */
-  AuthMode mode();
+  /** Whether this is a test server in mode {@code open}, which takes policies written for AWS. */
+  boolean isOpenForTests();
 
   /** Whether a policy may name this user or role of the account. */
   boolean exists(String arn);

@@ -1,6 +1,5 @@
 package dev.partita.access.resource;
 
-import dev.partita.access.identity.AuthMode;
 import dev.partita.access.identity.PolicyWarnings;
 import dev.partita.iam.Policy;
 import dev.partita.iam.PolicyException;
@@ -77,7 +76,7 @@ final class PolicyRules {
       policy = Policy.parse(PolicyKind.RESOURCE, arn.path(), document);
       checkActions(policy, arn.kind().isEmpty() ? TABLE_ACTIONS : STREAM_ACTIONS);
       checkPrincipals(policy, arn.account(), authors);
-      if (authors.mode() != AuthMode.OPEN) {
+      if (!authors.isOpenForTests()) {
         PolicyWarnings.failingClosed(policy);
       }
     } catch (PolicyException invalid) {

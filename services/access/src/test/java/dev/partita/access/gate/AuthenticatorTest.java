@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ class AuthenticatorTest {
   }
 
   private Map<String, Object> run(String name, String member, String value) throws Exception {
-    return run(Command.all(_ -> 0).get(name), member, value);
+    return run(Command.all(_ -> 0, Stream::empty).get(name), member, value);
   }
 
   private Map<String, Object> run(Command command, String member, String value) throws Exception {
@@ -312,7 +313,9 @@ class AuthenticatorTest {
         {"Statement":{"Effect":"Allow","Action":"sts:*",
           "Principal":{"AWS":"arn:aws:iam::000000000000:user/app"}}}
         """;
-    run(Command.all(_ -> 0).get("create-role"), Map.of("RoleName", "job", "TrustPolicy", trust));
+    run(
+        Command.all(_ -> 0, Stream::empty).get("create-role"),
+        Map.of("RoleName", "job", "TrustPolicy", trust));
     String tags = "&Tags.member.1.Key=a&Tags.member.1.Value=b&TransitiveTagKeys.member.1=a";
     for (String attributes : List.of(tags, "&SourceIdentity=source")) {
       assertTrue(assumeRole(6, attributes).contains("need format 7"), attributes);
@@ -374,7 +377,7 @@ class AuthenticatorTest {
     String trust =
         "{'Statement':{'Effect':'Allow','Action':'sts:*','Principal':{'AWS':'000000000000'}}}";
     run(
-        Command.all(_ -> 0).get("create-role"),
+        Command.all(_ -> 0, Stream::empty).get("create-role"),
         Map.of("RoleName", "r", "TrustPolicy", trust.replace('\'', '"')));
     Session.Assumption role =
         new Session.Assumption("r", identities.role("r").profile().id(), "s", "p".repeat(2_000));

@@ -24,12 +24,13 @@ class OpenResourcePolicyTest {
     String principal = "'Principal':{'AWS':'arn:aws:iam::" + Account.ID + ":role/anything'}";
     String policy =
         Account.policy(
-            Account.deny("*", arn, principal, Account.when("StringEquals", "aws:SourceVpc", "v")),
+            Account.deny(
+                "*", arn, principal, Account.when("StringNotEquals", "aws:SourceVpc", "v")),
             Account.deny("*", arn, "'Principal':'*'"));
     String member = "'ResourcePolicy':'" + policy.replace("'", "\\'") + "'";
     String target = Account.quoted("{'ResourceArn':'" + arn + "'}");
     String stored;
-    try (ServerProcess server = ServerProcess.startPooled(directory);
+    try (ServerProcess server = ServerProcess.startPooled(directory, "--auth", "open");
         RawClient client = new RawClient(server.address())) {
       RawClient.Answer created =
           client.post("CreateTable", Account.quoted(Account.creation("orders", "S", member)));
@@ -39,7 +40,7 @@ class OpenResourcePolicyTest {
       stored = answer.text();
       server.kill();
     }
-    try (ServerProcess server = ServerProcess.startPooled(directory);
+    try (ServerProcess server = ServerProcess.startPooled(directory, "--auth", "open");
         RawClient client = new RawClient(server.address())) {
       assertEquals(stored, client.post("GetResourcePolicy", target).text());
       Patience.await(
