@@ -12,17 +12,15 @@ import java.util.List;
 public final class AuthChoice {
   private AuthChoice() {}
 
-  /** Whether a server that keeps its data has no setting that says who may use it. */
-  static boolean isMissing(NodeConfiguration node) {
-    return node.access().mode() == null
-        && node.dataDirectory() != null
-        && !node.get(Settings.DYNAMODB_LOCAL);
+  /** Whether a server has a data directory and does not stand in for DynamoDB Local. */
+  static boolean keepsData(NodeConfiguration node) {
+    return node.dataDirectory() != null && !node.get(Settings.DYNAMODB_LOCAL);
   }
 
   /** The settings that need a choice of {@code auth}, unless the stored mode is the strictest. */
   public static List<String> errors(NodeConfiguration node) {
     List<String> errors = new ArrayList<>();
-    if (isMissing(node) && isBeyondLoopback(node.host())) {
+    if (keepsData(node) && node.access().mode() == null && isBeyondLoopback(node.host())) {
       errors.add(
           "host "
               + node.host()

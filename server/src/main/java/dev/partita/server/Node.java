@@ -240,7 +240,7 @@ public final class Node implements AutoCloseable {
     return AccessControl.start(
         new AccessHost(
             configuration.access(),
-            AuthChoice.isMissing(configuration),
+            AuthChoice.keepsData(configuration),
             configuration.host(),
             home.directory().path(),
             home.catalog(),
