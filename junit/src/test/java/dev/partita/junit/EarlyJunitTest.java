@@ -21,7 +21,7 @@ class EarlyJunitTest {
   /** Add a type only if junit-jupiter-api 5.5.0 or junit-platform-commons 1.5.0 has it. */
   private static final String EARLY_TYPES =
       """
-      AfterEachCallback AnnotationSupport BeforeAllCallback BeforeEachCallback
+      AfterAllCallback AfterEachCallback AnnotationSupport BeforeAllCallback BeforeEachCallback
       ConditionEvaluationResult ExecutionCondition ExtendWith ExtensionConfigurationException
       ExtensionContext ExtensionContext$Namespace ExtensionContext$Store
       ExtensionContext$Store$CloseableResource InvocationInterceptor
