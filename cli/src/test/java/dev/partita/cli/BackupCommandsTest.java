@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.partita.backup.encryption.KeyFile;
+import dev.partita.base.Clock;
 import dev.partita.server.BackupSettings;
 import dev.partita.server.NodeConfiguration;
 import dev.partita.server.setting.Settings;
@@ -16,6 +17,7 @@ import dev.partita.storage.StorageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,32 @@ class BackupCommandsTest {
       assertEquals("e", expiry(rebuilt, "before"));
       assertEquals("", expiry(rebuilt, "after"));
       rebuilt.backup(0, "restore --all --accept-omissions");
+    }
+  }
+
+  @Test
+  void disasterRecoveryDoesNotTrustAClockThatIsAMonthPastTheArchive() throws Exception {
+    try (BackupServer lost = start()) {
+      lost.create(US, "orders");
+      enableExpiry(lost, "orders");
+      lost.backup(0, "create orders");
+    }
+    Clock ahead =
+        new Clock() {
+          @Override
+          public long wallMillis() {
+            return Clock.SYSTEM.wallMillis() + Duration.ofDays(30).toMillis();
+          }
+
+          @Override
+          public long monotonicNanos() {
+            return Clock.SYSTEM.monotonicNanos();
+          }
+        };
+    try (BackupServer rebuilt = new BackupServer(ahead, configuration())) {
+      assertContains(
+          rebuilt.backup(1, "restore --all"), "left out: orders: time to live on e", "30 days");
+      assertEquals("", expiry(rebuilt, "orders"));
     }
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Clock;
 import dev.partita.client.ApiClient;
 import dev.partita.client.Endpoint;
 import dev.partita.client.JsonTree;
@@ -29,10 +30,15 @@ final class BackupServer implements AutoCloseable {
   private final Node node;
 
   BackupServer(NodeConfiguration.Builder configuration, String... regions) throws IOException {
+    this(Clock.SYSTEM, configuration, regions);
+  }
+
+  BackupServer(Clock clock, NodeConfiguration.Builder configuration, String... regions)
+      throws IOException {
     if (regions.length > 0) {
       configuration.regions(RegionSettings.inProcess(List.of(regions)));
     }
-    node = Node.start(configuration.port(0).build());
+    node = Node.start(configuration.port(0).build(), () -> true, clock);
   }
 
   URI address() {

@@ -24,7 +24,7 @@ public final class ConfirmedClock implements Clock {
   private static final long TIMESTAMP_WAIT_MILLIS_MAX = 300_000;
 
   /** 28 days, less a margin so that measurement error cannot release a step of that size. */
-  private static final long HELD_STEP_MILLIS = Duration.ofDays(28).minusMinutes(1).toMillis();
+  public static final long HELD_STEP_MILLIS = Duration.ofDays(28).minusMinutes(1).toMillis();
 
   /** An hour of running removes a day from the sum of steps, so a laptop's nights do not add up. */
   private static final long DECAY_FACTOR = 24;

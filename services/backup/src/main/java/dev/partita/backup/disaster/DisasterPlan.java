@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The restores that bring back one database, and what they do not bring back. */
@@ -111,7 +112,7 @@ public final class DisasterPlan {
     boolean usesRecord = !current.isEmpty() && !Databases.isLive(newest);
     ArchivedTable settings = last != null && usesRecord ? last : newest.table();
     leftOut.addAll(RestoredSettings.leftOut(settings));
-    checkTimeToLive(newest.table(), settings);
+    checkTimeToLive(newest, settings);
     if (Databases.isLive(newest)) {
       endMillis.put(name, endMillis(newest));
     } else if (current.stream().noneMatch(Databases::isLive)) {
@@ -125,15 +126,23 @@ public final class DisasterPlan {
     }
   }
 
-  private void checkTimeToLive(ArchivedTable restored, ArchivedTable last) {
-    if (RestoredSettings.timeToLive(restored, last) != null) {
+  private void checkTimeToLive(Manifest restored, ArchivedTable last) {
+    if (RestoredSettings.timeToLive(restored, last, nowMillis) != null) {
       return;
     }
-    if (last.timeToLive() != null) {
+    if (last.timeToLive() != null && RestoredSettings.isLongAgo(restored, nowMillis)) {
+      leftOut.add(
+          ("%s: time to live on %s, because the clock is %d days past the archive. If the clock is"
+                  + " right, call UpdateTimeToLive")
+              .formatted(
+                  last.name(),
+                  last.timeToLive(),
+                  TimeUnit.MILLISECONDS.toDays(nowMillis - endMillis(restored))));
+    } else if (last.timeToLive() != null) {
       leftOut.add(
           "%s: time to live on %s, which was enabled after the restored time. Call UpdateTimeToLive"
               .formatted(last.name(), last.timeToLive()));
-    } else if (restored.timeToLive() != null) {
+    } else if (restored.table().timeToLive() != null) {
       notes.add(last.name() + ": time to live was disabled after the restored time, and stays off");
     }
   }

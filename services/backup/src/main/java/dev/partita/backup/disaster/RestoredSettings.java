@@ -1,7 +1,9 @@
 package dev.partita.backup.disaster;
 
 import dev.partita.backup.archive.ArchivedTable;
+import dev.partita.backup.archive.Manifest;
 import dev.partita.backup.archive.TableDetails;
+import dev.partita.base.time.ConfirmedClock;
 import dev.partita.engine.metadata.ContributorInsights;
 import dev.partita.engine.metadata.ResourcePolicy;
 import dev.partita.engine.metadata.StreamDescriptor;
@@ -134,10 +136,19 @@ public final class RestoredSettings {
 
   /**
    * The time to live attribute after a disaster recovery: that of the restored time, unless it was
-   * disabled afterwards. Null for none.
+   * disabled afterwards or the archive {@linkplain #isLongAgo is too old}. Null for none.
    */
-  public static @Nullable String timeToLive(ArchivedTable restored, ArchivedTable last) {
-    return Objects.equals(restored.timeToLive(), last.timeToLive()) ? restored.timeToLive() : null;
+  public static @Nullable String timeToLive(Manifest archive, ArchivedTable last, long nowMillis) {
+    String attribute = archive.table().timeToLive();
+    return Objects.equals(attribute, last.timeToLive()) && !isLongAgo(archive, nowMillis)
+        ? attribute
+        : null;
+  }
+
+  /** A new database has no last known time, so only the archive can show a wrong clock. */
+  static boolean isLongAgo(Manifest archive, long nowMillis) {
+    return nowMillis - archive.asOfMillis(archive.time(), nowMillis)
+        >= ConfirmedClock.HELD_STEP_MILLIS;
   }
 
   /** What a restore of this table does not bring back, each with what to do. */

@@ -137,7 +137,8 @@ public final class RestoreTableFromBackup extends BackupOperation<RestoreTableFr
             new RestoreJob.Extras(
                 stream == null ? null : stream.streamViewType(),
                 arn.isDisasterRecovery()
-                    ? RestoredSettings.timeToLive(archive.table(), table)
+                    ? RestoredSettings.timeToLive(
+                        archive, table, service.engine().clock().wallMillis())
                     : null,
                 isSuccessor
                     ? service.databases().lastRecoveryDays(archive)
