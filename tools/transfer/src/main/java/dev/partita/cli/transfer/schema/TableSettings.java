@@ -117,6 +117,9 @@ final class TableSettings {
               || (provisioned && key.equals("ProvisionedThroughput"));
       if (open.isPresent() && essential) {
         throw unresolved(path + key, open.get());
+      } else if (open.isPresent() && key.equals("SSESpecification") && !value.members().isEmpty()) {
+        // An unknown key must not turn encryption off.
+        members.put(key, new JsonTree(resolved(key + ".", value)));
       } else if (open.isPresent() && !isDisabledExpiry(key, value)) {
         skipped.add(path + key + " (unresolved " + open.get().reference() + ")");
       } else if (value.isThere() && !STATE.contains(key)) {

@@ -184,22 +184,26 @@ final class Template {
       skipped.add("BillingMode (the table is on demand)");
     }
     if (resource.get("Type").is(GLOBAL_TABLE)) {
-      addReplicaSettings(table, skipped);
+      addReplicaSettings(
+          table, references.resolve(new JsonTree(Map.of("Ref", "AWS::Region"))), skipped);
     }
     return TableSettings.read(id, new JsonTree(table), skipped);
   }
 
-  /** The table is made in one region, with the settings on which all replicas agree. */
+  /** The table is made in one region, with its replica's settings, or else those that all share. */
   private static void addReplicaSettings(
-      Map<String, @Nullable Object> table, List<String> skipped) {
-    List<JsonTree> replicas = new JsonTree(table.get("Replicas")).elements();
-    if (replicas.isEmpty() || replicas.stream().anyMatch(replica -> replica.members().isEmpty())) {
+      Map<String, @Nullable Object> table, JsonTree region, List<String> skipped) {
+    List<JsonTree> all = new JsonTree(table.get("Replicas")).elements();
+    if (all.isEmpty() || all.stream().anyMatch(replica -> replica.members().isEmpty())) {
       return;
     }
     table.remove("Replicas");
-    if (replicas.size() > 1) {
+    if (all.size() > 1) {
       skipped.add("Replicas (the table is made in one region)");
     }
+    List<JsonTree> local =
+        all.stream().filter(each -> each.get("Region").is(region.text())).toList();
+    List<JsonTree> replicas = local.isEmpty() ? all : local;
     Set<String> names = new LinkedHashSet<>();
     replicas.forEach(replica -> names.addAll(replica.members().keySet()));
     names.remove("Region");

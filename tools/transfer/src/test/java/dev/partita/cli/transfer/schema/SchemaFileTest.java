@@ -152,6 +152,8 @@ class SchemaFileTest {
             "Replicas.TableClass (the replicas differ)",
             "Replicas.SSESpecification"),
         Set.copyOf(two.skipped()));
+    TableSchema local = one(template.formatted("{'Region':'sa-east-1'}," + standard));
+    assertTrue(local.request().get("DeletionProtectionEnabled").is("true"));
     String indexes = "{'Region':'us-east-1','GlobalSecondaryIndexes':[{'IndexName':'byG'%s}]}";
     assertEquals(List.of(), one(template.formatted(indexes.formatted(""))).skipped());
     assertEquals(
@@ -169,6 +171,7 @@ class SchemaFileTest {
             + KEYS.replace("teas", "dev-teas")
             + ",'BillingMode':'PROVISIONED',"
             + "'ProvisionedThroughput':{'ReadCapacityUnits':2,'WriteCapacityUnits':1},"
+            + "'SSESpecification':{'Enabled':true,'SSEType':'KMS'},"
             + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}}",
         table.request());
     assertJson(
@@ -177,7 +180,7 @@ class SchemaFileTest {
         new JsonTree(table.updates()));
     assertEquals(
         List.of(
-            "SSESpecification (unresolved Key.Arn)",
+            "SSESpecification.KMSMasterKeyId (unresolved Key.Arn)",
             "StreamSpecification.ResourcePolicy",
             "DeletionPolicy"),
         table.skipped());
