@@ -192,7 +192,7 @@ final class AdminCommand {
       DirectorySalvage.Result result = DirectorySalvage.run(data, target, err::println);
       command().getOut().print(result.report());
       command().getOut().flush();
-      err.println("wrote " + target);
+      err.println("wrote " + target + ", on which a server can start");
       new Omissions(acceptsOmissions)
           .check(result.leftOut(), line -> err.println(Printable.line(line)));
       return 0;

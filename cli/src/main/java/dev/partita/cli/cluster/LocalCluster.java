@@ -60,7 +60,7 @@ record LocalCluster(Path directory, int size, int port, int founders) {
       throw new IOException(
           "there is no cluster in "
               + directory
-              + "; partita cluster start makes one, and --endpoint names another");
+              + "; partita cluster start makes one; most commands also take --endpoint");
     }
     Properties properties = read(file(directory));
     int founders = number(properties, "nodes");

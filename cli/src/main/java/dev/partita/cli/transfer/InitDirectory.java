@@ -148,7 +148,8 @@ public final class InitDirectory {
       String table = seed.mayHaveSuffix ? tableFor(seed.name) : seed.name;
       if (!schemas.containsKey(table)) {
         throw new IOException(
-            "%s has items for table %s, which no schema defines; the tables are %s"
+            ("%s has items for table %s, which no schema defines; the tables are %s. To read only a"
+                    + " template, give that file to --init")
                 .formatted(seed.source.file(), table, schemas.keySet()));
       }
       items.computeIfAbsent(table, _ -> new ArrayList<>()).add(seed.source);

@@ -1,16 +1,22 @@
 package dev.partita.cli.transfer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.client.JsonTree;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 /** A command that would leave out a record, a table, an index or a protection fails. */
@@ -48,6 +54,19 @@ class OmissionsTest extends TransferFixture {
   void aDirectoryWithoutItemsIsNoSuccessfulImport() throws Exception {
     imports(1, create("nothing"), Files.createDirectory(directory.resolve("unmounted")));
     assertPrinted("there is no file with items in");
+  }
+
+  @Test
+  void aTruncatedArchiveIsNotBlamedOnAQuote() throws Exception {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (PrintStream rows = new PrintStream(new GZIPOutputStream(bytes), false, UTF_8)) {
+      rows.println("id,text");
+      new Random(1).longs(400).forEach(id -> rows.println(id + "," + "x".repeat(1_000)));
+    }
+    Path file = directory.resolve("cut.csv.gz");
+    Files.write(file, Arrays.copyOf(bytes.toByteArray(), bytes.size() - 100));
+    imports(1, create("cut"), file);
+    assertPrinted("truncated");
   }
 
   @Test

@@ -181,6 +181,9 @@ final class CsvItems {
       List<String> row = rows.next();
       return row == null ? List.of() : row;
     } catch (MalformedFileException broken) {
+      if (broken.isDecompression()) {
+        throw broken;
+      }
       throw new MalformedFileException(
           "the row after line %d has a misplaced or unclosed quote, or is larger than 8 MiB"
               .formatted(linesAbove + rows.line()));
