@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of an item to return. Immutable. */
 public final class Projection {
+  private static final int ENCODED_LOOKUPS_MAX = 64;
   private static final Projection ALL = new Projection(null, null);
 
   /** Null for the whole item, unless there are columns. */
@@ -111,8 +112,9 @@ public final class Projection {
 
   private static Item select(List<Column> columns, Item item) {
     Map<String, AttributeValue> kept = LinkedHashMap.newLinkedHashMap(columns.size());
+    Item source = forLookups(item, columns.size());
     for (Column column : columns) {
-      AttributeValue value = column.path().find(item);
+      AttributeValue value = column.path().find(source);
       if (value != null) {
         kept.put(column.name(), value);
       }
@@ -123,14 +125,20 @@ public final class Projection {
   /** The parts of {@code item} at the leaves of {@code tree}. */
   static <T> Item project(PathTree<T> tree, Item item) {
     Map<String, AttributeValue> kept = LinkedHashMap.newLinkedHashMap(tree.names().size());
+    Item source = forLookups(item, tree.names().size());
     for (Map.Entry<String, PathTree<T>> child : tree.names().entrySet()) {
-      AttributeValue value = item.get(child.getKey());
+      AttributeValue value = source.get(child.getKey());
       AttributeValue part = value == null ? null : part(child.getValue(), value);
       if (part != null) {
         kept.put(child.getKey(), part);
       }
     }
     return Item.of(kept);
+  }
+
+  /** Each lookup walks an encoded item. Decoding it once costs more only for few lookups. */
+  private static Item forLookups(Item item, int lookups) {
+    return lookups > ENCODED_LOOKUPS_MAX && item.isEncoded() ? Item.of(item.attributes()) : item;
   }
 
   private static <T> @Nullable AttributeValue part(PathTree<T> tree, AttributeValue value) {

@@ -11,10 +11,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.model.AttributeValue;
 import dev.partita.model.Item;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +36,16 @@ class ProjectionTest {
         Expressions.bind(Map.of("#a", "a", "#ab", "a.b"), null).projection(text);
     assertEquals(expected, projection.project(ITEM), text);
     assertEquals(expected, projection.project(stored(ITEM)), text);
+  }
+
+  @Test
+  void aWideItemKeepsTheNamedAttributes() {
+    Map<String, AttributeValue> all = new LinkedHashMap<>();
+    IntStream.range(0, 20_000).forEach(index -> all.put("a" + index, n(index)));
+    Item wide = stored(Item.of(all));
+    all.keySet().removeIf(name -> name.endsWith("7"));
+    List<String> names = Stream.concat(all.keySet().stream(), Stream.of("absent")).toList();
+    assertEquals(Item.of(all), Projection.ofAttributes(names).project(wide));
   }
 
   @Test
