@@ -46,7 +46,7 @@ public final class ManualScheduler implements Scheduler {
     while (ran) {
       ran = runNext(end);
     }
-    clock.advance(Duration.ofMillis(end - clock.passedMillis()));
+    advanceTo(end);
   }
 
   /** Runs the next {@code steps} steps, whenever they are due; fewer if no more are waiting. */
@@ -73,7 +73,12 @@ public final class ManualScheduler implements Scheduler {
       return null;
     }
     waiting.remove();
-    clock.advance(Duration.ofMillis(Math.max(0, next.due - clock.passedMillis())));
+    advanceTo(next.due);
     return next.step;
+  }
+
+  /** A step or another thread may have moved the clock further. */
+  private void advanceTo(long millis) {
+    clock.advance(Duration.ofMillis(Math.max(0, millis - clock.passedMillis())));
   }
 }
