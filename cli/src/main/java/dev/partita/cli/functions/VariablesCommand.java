@@ -158,7 +158,7 @@ public final class VariablesCommand implements Callable<Integer> {
         report.accept(
             "warning: "
                 + name
-                + " contains the account's id, but a fork keeps its tables' names; give --endpoint");
+                + " contains the account's id, but a fork keeps its table names; give --endpoint");
       }
     }
     return variables;

@@ -104,7 +104,7 @@ public final class Settings {
               "us-east-1")
           .option("NAME", "Default: {default}.")
           .reference(
-              "the region in ARNs; clients may use any, except with `regions` or in mode `required`");
+              "the region in ARNs; clients may use any, except with `regions` or `auth: required`");
 
   public static final Setting<String> ACCOUNT_ID =
       define("account-id", Parser.text("[0-9]{12}", "is not twelve digits"), Arn.DEFAULT_ACCOUNT)
