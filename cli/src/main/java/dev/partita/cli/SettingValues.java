@@ -107,7 +107,7 @@ final class SettingValues {
       return Map.of();
     }
     if (inFile.isEmpty()) {
-      errors.add(path + " has no settings; start without the file to use the defaults");
+      errors.add(path + " has no settings; add them, or start without the file");
     }
     List<String> known = Settings.all().stream().map(Setting::fileKey).toList();
     for (String key : new TreeSet<>(inFile.keySet())) {

@@ -198,8 +198,6 @@ class MigrationTest {
             Map.of(
                 "PARTITA_DATA",
                 data.toString(),
-                "PARTITA_CLUSTER",
-                "shop",
                 "PARTITA_NODE",
                 "a",
                 "PARTITA_NODES",
@@ -207,7 +205,7 @@ class MigrationTest {
             "",
             "cluster",
             "adopt",
-            "--config=" + Files.createFile(root.resolve("node.conf")));
+            "--config=" + Files.writeString(root.resolve("node.conf"), "cluster: shop\n"));
     assertEquals(0, run.exitCode(), run.output());
     try (DataDirectory directory = DataDirectory.open(data)) {
       assertNotNull(directory.owner());
