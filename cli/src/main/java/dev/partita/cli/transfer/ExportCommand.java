@@ -236,6 +236,7 @@ public final class ExportCommand implements Callable<Integer> {
     Map<String, JsonTree> settings = described.members();
     settings.put("PointInTimeRecoverySpecification", extras.recovery());
     settings.put("ResourcePolicy", extras.policy());
+    settings.put("StreamSpecification", extras.stream());
     List<JsonTree> tags = extras.tags();
     // CreateTable refuses AWS's own tags, and --init sets its tag itself.
     tags.removeIf(tag ->

@@ -44,8 +44,23 @@ final class TableExtras {
 
   /** The text of the resource policy; without a value if there is none. */
   JsonTree policy() throws IOException, InterruptedException {
-    return read("GetResourcePolicy", Map.of("ResourceArn", description.get("TableArn")))
-        .get("Policy");
+    return policy(description.get("TableArn"));
+  }
+
+  private JsonTree policy(JsonTree arn) throws IOException, InterruptedException {
+    return read("GetResourcePolicy", Map.of("ResourceArn", arn)).get("Policy");
+  }
+
+  /** The StreamSpecification, with the stream's resource policy if it has one. */
+  JsonTree stream() throws IOException, InterruptedException {
+    JsonTree stream = description.get("StreamSpecification");
+    if (!stream.get("StreamEnabled").is("true")) {
+      return stream;
+    }
+    Map<String, JsonTree> setting = stream.members();
+    setting.put("ResourcePolicy", policy(description.get("LatestStreamArn")));
+    setting.values().removeIf(value -> !value.isThere());
+    return new JsonTree(setting);
   }
 
   List<JsonTree> tags() throws IOException, InterruptedException {

@@ -7,6 +7,7 @@ import dev.partita.client.JsonTree;
 import dev.partita.client.bulk.PatientClient;
 import dev.partita.client.bulk.Tables;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,16 +80,42 @@ final class TableMaker {
 
   private boolean has(JsonTree described, Protection protection, TableSchema schema)
       throws IOException, InterruptedException {
+    JsonTree update = new JsonTree(schema.updates().get(protection.source()));
     return switch (protection) {
       case TIME_TO_LIVE ->
-          new JsonTree(schema.updates().get(protection.source()))
+          update
               .get("TimeToLiveSpecification")
               .get("AttributeName")
               .is(tables.expiryAttribute(schema.name()));
-      case RECOVERY -> new TableExtras(client, described).recovery().isThere();
-      case POLICY -> new TableExtras(client, described).policy().isThere();
+      case RECOVERY -> {
+        JsonTree present = new TableExtras(client, described).recovery();
+        JsonTree days = present.get("RecoveryPeriodInDays");
+        JsonTree wanted =
+            update.get("PointInTimeRecoverySpecification").get("RecoveryPeriodInDays");
+        yield present.isThere()
+            && (!days.isThere() || days.number().compareTo(wanted.number()) >= 0);
+      }
+      case POLICY -> {
+        JsonTree present = new TableExtras(client, described).policy();
+        yield present.isThere()
+            && statements(present).containsAll(statements(update.get("Policy")));
+      }
       case DELETION -> described.get(protection.source()).is("true");
+      case ENCRYPTION ->
+          described.get("SSEDescription").get("Status").text().matches("ENABL.*|UPDATING");
+      case STREAM -> {
+        JsonTree present = described.get(protection.source());
+        JsonTree wanted = schema.request().get(protection.source());
+        yield present.get("StreamEnabled").is("true")
+            && present.get("StreamViewType").is(wanted.get("StreamViewType").text());
+      }
     };
+  }
+
+  private static List<JsonTree> statements(JsonTree policy) throws IOException {
+    JsonTree statement =
+        JsonTree.parse(policy.text().getBytes(StandardCharsets.UTF_8)).get("Statement");
+    return statement.value() instanceof List<?> ? statement.elements() : List.of(statement);
   }
 
   boolean exists(String table) throws IOException, InterruptedException {

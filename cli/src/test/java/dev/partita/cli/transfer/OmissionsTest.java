@@ -33,6 +33,10 @@ class OmissionsTest extends TransferFixture {
           ",'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}",
           "DeletionProtection",
           ",'DeletionProtectionEnabled':true",
+          "SSESpecification",
+          ",'SSESpecification':{'SSEEnabled':true}",
+          "StreamSpecification",
+          ",'StreamSpecification':{'StreamViewType':'NEW_IMAGE'}",
           "ResourcePolicy",
           ",'ResourcePolicy':{'PolicyDocument':{'Version':'2012-10-17','Statement':[{"
               + "'Effect':'Allow','Principal':{'AWS':'arn:aws:iam::000000000000:root'},"
@@ -112,11 +116,53 @@ class OmissionsTest extends TransferFixture {
   }
 
   @Test
+  void aProtectionOfAnExistingTableMustCoverThatOfItsSchema() throws Exception {
+    String settings =
+        String.join("", PROTECTIONS.values())
+            .replace("RecoveryEnabled':true", "RecoveryEnabled':true,'RecoveryPeriodInDays':7");
+    imports(0, "--schema", template("weaker", settings));
+    imports(0, "--schema", template("weaker", settings.replace("Days':7", "Days':6")));
+    Map<String, String> changes =
+        Map.of(
+            "PointInTimeRecovery", settings.replace("Days':7", "Days':8"),
+            "StreamSpecification", settings.replace("NEW_IMAGE", "OLD_IMAGE"),
+            "ResourcePolicy", settings.replace("GetItem", "Query"));
+    for (Map.Entry<String, String> change : changes.entrySet()) {
+      imports(1, "--schema", template("weaker", change.getValue()));
+      assertPrinted("weaker." + change.getKey() + "=skip");
+    }
+  }
+
+  @Test
+  void acceptingOneOmissionKeepsTheOtherSettings() throws Exception {
+    String kinesis = ",'KinesisStreamSpecification':{'StreamArn':{'Ref':'Open'}}";
+    String settings = String.join("", PROTECTIONS.values()) + kinesis;
+    String accepted = "streamed.KinesisStreamSpecification=skip";
+    imports(0, "--schema", template("streamed", settings), "--parameter", accepted);
+    String stream = call("DescribeTable", "streamed").get("Table").get("LatestStreamArn").text();
+    String policy =
+        ("{'Version':'2012-10-17','Statement':{'Effect':'Allow','Principal':{'AWS':'000000000000'},"
+                + "'Action':'dynamodb:GetRecords','Resource':'*'}}")
+            .replace('\'', '"');
+    api.call(
+        "PutResourcePolicy", new JsonTree(Map.of("ResourceArn", stream, "Policy", policy)).json());
+    Path schema = directory.resolve("exported.json");
+    exports(0, "streamed", directory.resolve("items"), "--schema", schema);
+    Files.writeString(schema, Files.readString(schema).replace("streamed", "second"));
+    accepted = "second.StreamSpecification.ResourcePolicy=skip";
+    imports(1, "--schema", schema);
+    assertPrinted(accepted);
+    imports(0, "--schema", schema, "--parameter", accepted);
+    imports(0, "--schema", template("second", String.join("", PROTECTIONS.values())));
+  }
+
+  @Test
   void aProtectionThatCannotBeReadStopsBeforeTheTableIsMade() throws Exception {
     Map<String, String> settings =
         Map.of(
             "TimeToLive", PROTECTIONS.get("TimeToLive").replace("'until'", "{'Ref':'Open'}"),
             "DeletionProtection", ",'DeletionProtection':true",
+            "SSESpecification", ",'SSESpecification':{'SSEEnabled':{'Ref':'Open'}}",
             "ResourcePolicy", ",'ResourcePolicy':{'PolicyDocument':{'Ref':'Open'}}",
             "SecondaryIndex", ",'GlobalSecondaryIndex':[]");
     for (Map.Entry<String, String> setting : settings.entrySet()) {
@@ -140,7 +186,9 @@ class OmissionsTest extends TransferFixture {
     Files.writeString(schema, Files.readString(schema).replace("guarded", "copied"));
     imports(0, "--schema", schema);
     assertTrue(call("DescribeContinuousBackups", "copied").json().contains("EarliestRestorable"));
-    JsonTree arn = call("DescribeTable", "copied").get("Table").get("TableArn");
+    JsonTree copied = call("DescribeTable", "copied").get("Table");
+    assertEquals("ENABLED", copied.get("SSEDescription").get("Status").text());
+    JsonTree arn = copied.get("TableArn");
     String byArn = new JsonTree(Map.of("ResourceArn", arn)).json();
     assertTrue(api.call("GetResourcePolicy", byArn).json().contains("GetItem"));
     assertEquals(1, api.call("ListTagsOfResource", byArn).get("Tags").elements().size());

@@ -73,12 +73,19 @@ class MigrationOmissionsTest extends MigrationFixture {
         "{'ResourceArn':'%s','Policy':'%s'}",
         arn,
         policy.replace("'", "\\\""));
+    String stream = source.describe(table).get("LatestStreamArn").text();
+    source.call(
+        "PutResourcePolicy",
+        "{'ResourceArn':'%s','Policy':'%s'}",
+        stream,
+        policy.replace(arn, stream).replace("GetItem", "GetRecords").replace("'", "\\\""));
     String copy = target.create("KEYS_ONLY");
     assertContains(
         migrator.run(1, "start", options("--dry-run", table + "=" + copy)),
         "deletion protection",
         "the tag team",
         "the resource policy",
+        "the stream's resource policy",
         "the stream view type NEW_IMAGE");
     target.enableExpiry(copy);
     assertContains(

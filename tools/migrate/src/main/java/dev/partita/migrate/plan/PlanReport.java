@@ -32,6 +32,7 @@ public record PlanReport(Request request, List<TablePlan> tables, Remote source,
           "GetResourcePolicy",
           "DescribeKinesisStreamingDestination",
           "DescribeContributorInsights");
+  private static final List<String> STREAM_SETTINGS = List.of("GetResourcePolicy");
   private static final List<String> SETUP =
       List.of(
           "CreateTable",
@@ -143,8 +144,10 @@ public record PlanReport(Request request, List<TablePlan> tables, Remote source,
             .toList();
     List<Object> reading =
         new ArrayList<>(List.of(statement(sources, "", List.of(READS, SETTINGS))));
-    if (!request.selection().once()) {
-      reading.add(statement(sources, "/stream/*", List.of(STREAM)));
+    if (request.selection().once()) {
+      reading.add(statement(sources, "/stream/*", List.of(STREAM_SETTINGS)));
+    } else {
+      reading.add(statement(sources, "/stream/*", List.of(STREAM, STREAM_SETTINGS)));
       if (!streamless.isEmpty()) {
         reading.add(statement(streamless, "", List.of(List.of("UpdateTable"))));
       }
@@ -154,7 +157,10 @@ public record PlanReport(Request request, List<TablePlan> tables, Remote source,
     lines.add("Policy for the source: " + policy(reading));
     lines.add(
         "Policy for the target: "
-            + policy(List.of(statement(targets, "", List.of(READS, SETTINGS, WRITES, SETUP)))));
+            + policy(
+                List.of(
+                    statement(targets, "", List.of(READS, SETTINGS, WRITES, SETUP)),
+                    statement(targets, "/stream/*", List.of(STREAM_SETTINGS)))));
     if (!request.selection().once()) {
       lines.add(
           "With --reverse, also for the source: "

@@ -20,6 +20,7 @@ final class SourceSettings {
     ENCRYPTION("the KMS key", false),
     REPLICAS("replicas in other regions", false),
     POLICY("the resource policy, which names the source's accounts", false),
+    STREAM_POLICY("the stream's resource policy", false),
     KINESIS("Kinesis destinations", false),
     INSIGHTS("Contributor Insights", false);
 
@@ -66,14 +67,18 @@ final class SourceSettings {
       case ENCRYPTION ->
           description.get("SSEDescription").get("Status").text().matches("ENABL.*|UPDATING");
       case REPLICAS -> !table.otherRegions(source.endpoint().region()).isEmpty();
-      case POLICY ->
-          optional("GetResourcePolicy", Map.of("ResourceArn", table.arn())).get("Policy").isThere();
+      case POLICY -> hasPolicy(table.arn());
+      case STREAM_POLICY -> !table.streamArn().isEmpty() && hasPolicy(table.streamArn());
       case KINESIS -> !destinations().isEmpty();
       case INSIGHTS ->
           optional("DescribeContributorInsights", Map.of("TableName", table.name()))
               .get("ContributorInsightsStatus")
               .is("ENABLED");
     };
+  }
+
+  private boolean hasPolicy(String arn) throws IOException, InterruptedException {
+    return optional("GetResourcePolicy", Map.of("ResourceArn", arn)).get("Policy").isThere();
   }
 
   /** The ARNs of the Kinesis streams that get the table's changes. */

@@ -19,7 +19,8 @@ final class Omissions {
   private static final Pattern VITAL =
       Pattern.compile(
           "(?i)TimeToLive|^ttl\\b|PointInTimeRecovery|DeletionProtection|ResourcePolicy"
-              + "|SecondaryIndex(?!es\\.)|VectorIndex|StreamSpecification$"
+              + "|SecondaryIndex(?!es\\.)|VectorIndex|^SSESpecification(?!\\.KMS)"
+              + "|(Kinesis)?StreamSpecification(\\.ResourcePolicy|$)"
               + "|ImportSource|^import_table");
 
   private final Project project;

@@ -11,7 +11,9 @@ public enum Protection {
   TIME_TO_LIVE("TimeToLive", "UpdateTimeToLive"),
   RECOVERY("PointInTimeRecovery", "UpdateContinuousBackups"),
   POLICY("ResourcePolicy", "PutResourcePolicy"),
-  DELETION("DeletionProtection", "DeletionProtectionEnabled");
+  DELETION("DeletionProtection", "DeletionProtectionEnabled"),
+  ENCRYPTION("SSESpecification", "SSESpecification"),
+  STREAM("StreamSpecification", "StreamSpecification");
 
   private final String setting;
   private final String source;
@@ -33,7 +35,8 @@ public enum Protection {
 
   /** Whether a schema asks for it. */
   public boolean isIn(TableSchema schema) {
-    return schema.updates().containsKey(source) || schema.request().get(source).is("true");
+    JsonTree member = schema.request().get(source);
+    return schema.updates().containsKey(source) || (member.isThere() && !member.is("false"));
   }
 
   /** How the user accepts a table without it. */

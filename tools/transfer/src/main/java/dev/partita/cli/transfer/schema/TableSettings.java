@@ -161,6 +161,7 @@ final class TableSettings {
       case "StreamSpecification" -> stream(known(member, value, "StreamEnabled", "StreamViewType"));
       case "SSESpecification" ->
           encryption(known(member, value, "Enabled", "SSEEnabled", "SSEType", "KMSMasterKeyId"));
+      case "SSEDescription" -> describedEncryption(value);
       case "Tags" -> tags(value);
       case "TimeToLiveSpecification" -> {
         JsonTree expiry = known(member, value, "AttributeName", "Enabled");
@@ -266,6 +267,16 @@ final class TableSettings {
       request.put("SSESpecification", encryption);
     } else if (given.get("KMSMasterKeyId").isThere()) {
       skipped.add("SSESpecification.KMSMasterKeyId (encryption is not enabled)");
+    }
+  }
+
+  private void describedEncryption(JsonTree described) throws IOException {
+    if (!described.get("Status").text().startsWith("DISABL")) {
+      Map<String, Object> given = new LinkedHashMap<>(Map.of("Enabled", true));
+      if (described.get("KMSMasterKeyArn").isThere()) {
+        given.put("KMSMasterKeyId", described.get("KMSMasterKeyArn"));
+      }
+      encryption(new JsonTree(given));
     }
   }
 
