@@ -69,6 +69,9 @@ class SchemaFileTest {
         Resources: {Queue: {Type: AWS::SQS::Queue}}
       """;
 
+  private static final Map<String, String> WITHOUT_STREAM_POLICY =
+      Map.of("dev-teas.StreamSpecification.ResourcePolicy", "skip");
+
   private final List<String> notes = new ArrayList<>();
 
   @TempDir private Path directory;
@@ -165,7 +168,7 @@ class SchemaFileTest {
   @Test
   void aTemplateIsEvaluated() throws IOException {
     assertThrows(IOException.class, () -> one(TEMPLATE));
-    TableSchema table = read(TEMPLATE, Map.of("dev-teas.ResourcePolicy", "skip")).getFirst();
+    TableSchema table = read(TEMPLATE, WITHOUT_STREAM_POLICY).getFirst();
     assertJson(
         "{"
             + KEYS.replace("teas", "dev-teas")
@@ -195,9 +198,9 @@ class SchemaFileTest {
                 "prod",
                 "Stag",
                 "x",
-                "prod-teas.ResourcePolicy",
+                "prod-teas.StreamSpecification.ResourcePolicy",
                 "skip",
-                "prod-audit.ResourcePolicy",
+                "prod-audit.StreamSpecification.ResourcePolicy",
                 "skip"));
     assertEquals(
         List.of("prod-teas", "prod-audit"), tables.stream().map(TableSchema::name).toList());
@@ -268,7 +271,7 @@ class SchemaFileTest {
       int at = random.nextInt(text.length());
       text.replace(at, at + random.nextInt(12), "" + "{}[]!&*:, \n$".charAt(random.nextInt(12)));
       try {
-        for (TableSchema table : read(text.toString(), Map.of("dev-teas.ResourcePolicy", "skip"))) {
+        for (TableSchema table : read(text.toString(), WITHOUT_STREAM_POLICY)) {
           assertTrue(table.request().get("KeySchema").isThere(), "seed " + seed);
         }
       } catch (IOException invalid) {
