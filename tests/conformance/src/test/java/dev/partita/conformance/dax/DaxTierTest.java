@@ -287,7 +287,9 @@ class DaxTierTest {
         "bench --operation get=1,put=1,query=1,update=1,transact=1 --keys 40 --connections 1"
             + " --warm-up 0 --duration 1 --timeout 60 --max-error-ratio 0";
     String endpoints = " --endpoint " + tier.address() + " --setup-endpoint " + server.address();
-    CommandRun run = CommandRun.of((command + endpoints).split(" ", -1));
+    Map<String, String> keys =
+        Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret");
+    CommandRun run = CommandRun.of(keys, "", (command + endpoints).split(" ", -1));
     assertEquals(0, run.exitCode(), run.output());
     assertTrue(run.output().contains("endpoint    " + tier.address()), run.output());
   }
