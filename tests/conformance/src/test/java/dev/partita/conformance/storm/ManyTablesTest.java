@@ -311,8 +311,9 @@ class ManyTablesTest {
   }
 
   /** DAX serves only one region, and leaves the tables less than they have taken. */
-  private void restartWithDax() {
+  private void restartWithDax() throws IOException {
     stop();
+    Files.move(directory.resolve("data/regions"), directory.resolve("other-regions"));
     command.command().remove(REGIONS);
     command.command().addAll(List.of("--dax", "--dax-port=" + daxPort));
     start();
