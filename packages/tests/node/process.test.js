@@ -142,11 +142,11 @@ test("what init leaves out is reported once", async (t) => {
   const tables = fs.mkdtempSync(path.join(os.homedir(), "tables-"));
   t.after(() => fs.rmSync(tables, { recursive: true }));
   fs.cpSync(init, tables, { recursive: true });
-  fs.writeFileSync(path.join(tables, "Orders.jsnol"), "{}");
+  fs.writeFileSync(path.join(tables, "notes.txt"), "no items");
   const partita = await start({ init: tables });
   t.after(() => partita.stop());
   await partita.restart();
-  assert.match(mock.calls.map((call) => call.arguments[0]).join(""), /^partita: init: skipped .*Orders.jsnol.*\n$/);
+  assert.match(mock.calls.map((call) => call.arguments[0]).join(""), /^partita: init: skipped .*notes.txt.*\n$/);
 });
 
 test("wrong settings are named", async () => {
