@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.partita.client.JsonTree;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -95,13 +94,6 @@ class ForeignItemsTest extends TransferFixture {
   @Test
   @Tag("slow")
   void theConsoleAndTheCommandsReadEachOthersFiles() throws Exception {
-    for (String module : List.of("values.js", "export.js")) {
-      try (InputStream in =
-          getClass().getResourceAsStream("/dev/partita/console/web/data/" + module)) {
-        Files.copy(in, directory.resolve(module));
-      }
-    }
-    write("package.json", "{'type':'module'}");
     imports(0, create("console"), write("typed", EVERY_TYPE));
     exports(0, "console", directory.resolve("exported"), "--format", "marked-json");
     write(
@@ -115,11 +107,7 @@ class ForeignItemsTest extends TransferFixture {
         writeFileSync('download.csv', csv(items, ['id']));
         console.log(JSON.stringify(parseItem(readFileSync('exported', 'utf8'), false)));
         """);
-    Process node =
-        new ProcessBuilder("node", "convert.js")
-            .directory(directory.toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+    Process node = startWithConsoleModules("convert.js");
     assertEquals(json(EVERY_TYPE), JsonTree.parse(node.getInputStream().readAllBytes()));
     assertEquals(0, node.waitFor());
     imports(0, create("console-json"), directory.resolve("download.jsonl"));

@@ -240,13 +240,6 @@ class RoundTripTest extends TransferFixture {
   @Test
   @Tag("slow")
   void randomItemsSurviveTheConsolesDownloads() throws Exception {
-    for (String module : List.of("values.js", "export.js")) {
-      try (InputStream in =
-          getClass().getResourceAsStream("/dev/partita/console/web/data/" + module)) {
-        Files.copy(in, directory.resolve(module));
-      }
-    }
-    write("package.json", "{'type':'module'}");
     String source = randomTable(new Random(SEED), "id", 1000);
     Files.writeString(directory.resolve("scan"), call("Scan", source).json());
     write(
@@ -258,11 +251,7 @@ class RoundTripTest extends TransferFixture {
         writeFileSync('download.jsonl', jsonLines(Items, false));
         writeFileSync('download.csv', csv(Items, ['id']));
         """);
-    Process node =
-        new ProcessBuilder("node", "download.js")
-            .directory(directory.toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+    Process node = startWithConsoleModules("download.js");
     assertEquals(0, node.waitFor());
     for (String file : List.of("download.jsonl", "download.csv")) {
       String copy = table("id");

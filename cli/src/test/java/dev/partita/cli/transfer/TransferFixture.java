@@ -122,4 +122,19 @@ abstract class TransferFixture {
     InitDirectory.read(List.of(directory), "us-east-1", "000000000000", parameters, Map.of())
         .apply(api.endpoint().address(), new PrintWriter(output, true));
   }
+
+  /** Starts a script in Node.js, beside the console's own modules. */
+  Process startWithConsoleModules(String script) throws IOException {
+    for (String module : List.of("values.js", "export.js")) {
+      try (InputStream in =
+          getClass().getResourceAsStream("/dev/partita/console/web/data/" + module)) {
+        Files.copy(in, directory.resolve(module));
+      }
+    }
+    write("package.json", "{'type':'module'}");
+    return new ProcessBuilder("node", script)
+        .directory(directory.toFile())
+        .redirectError(ProcessBuilder.Redirect.INHERIT)
+        .start();
+  }
 }
