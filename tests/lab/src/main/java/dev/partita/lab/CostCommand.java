@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +33,8 @@ final class CostCommand extends Experiment {
   private @Nullable Path baseline;
 
   @Option(names = "--rows", split = ",", paramLabel = "ROW", description = "What to measure.")
-  private List<String> rows = List.of("groups", "cluster", "production", "pages", "vectors");
+  private List<String> rows =
+      Stream.of(Row.values()).map(row -> row.name().toLowerCase(Locale.ROOT)).toList();
 
   @Option(names = "--images", paramLabel = "DIR", description = "The files of Fashion-MNIST.")
   private Path images = Path.of("/usr/share/datasets/fashion-mnist");

@@ -4,6 +4,7 @@ import dev.partita.base.Clock;
 import dev.partita.lab.access.SecuredServers;
 import dev.partita.lab.harness.ChildProcesses;
 import dev.partita.lab.harness.Ports;
+import dev.partita.lab.harness.ProcessUse;
 import dev.partita.lab.harness.ReportTables;
 import dev.partita.lab.vectors.ImageSearches;
 import java.io.IOException;
@@ -28,6 +29,10 @@ public final class CostBenchmark {
     GROUPS,
     CLUSTER,
     PRODUCTION,
+    STREAM,
+    INDEXES,
+    REPLICATED,
+    LONE,
     PAGES,
     VECTORS
   }
@@ -81,6 +86,12 @@ public final class CostBenchmark {
         for (String load : own.loads().keySet()) {
           compare(name + ", " + load, load, own, other);
         }
+        progress.printf(
+            Locale.ROOT,
+            "%s: resident peak %.0f MiB, baseline %.0f MiB%n",
+            name,
+            peakMebibytes(own),
+            peakMebibytes(other));
         own.figures()
             .forEach((figure, value) -> {
               double[] pair = {value, Objects.requireNonNull(other.figures().get(figure))};
@@ -91,11 +102,19 @@ public final class CostBenchmark {
     return figures;
   }
 
+  private static double peakMebibytes(Subject subject) {
+    return new ProcessUse(subject.processes().getFirst()).residentPeakBytes() / (1 << 20);
+  }
+
   private Subject start(Row row, Subjects build) throws IOException, InterruptedException {
     return switch (row) {
       case GROUPS -> build.cluster(ports, GROUPS, List.of(64));
       case CLUSTER -> build.cluster(ports, 1, List.of(1, 8, 64, 256));
       case PRODUCTION -> build.production(security);
+      case STREAM -> build.stream();
+      case INDEXES -> build.indexes();
+      case REPLICATED -> build.replicated(ports);
+      case LONE -> build.lone();
       case PAGES -> build.pages();
       case VECTORS -> build.vectors(Objects.requireNonNull(images));
     };
@@ -121,6 +140,10 @@ public final class CostBenchmark {
     add(name + ": CPU us", rounds, Turn::processorMicros, 1);
     add(name + ": per second", rounds, turn -> turn.report().throughput(), 0);
     add(name + ": p99 ms", rounds, turn -> turn.report().latency().p99() / 1e6, 2);
+    // NaN if the disk's writes cannot be counted.
+    if (load.startsWith("PutItem") && rounds.getFirst().getFirst().writtenKilobytes() > 0) {
+      add(name + ": KB written", rounds, Turn::writtenKilobytes, 1);
+    }
   }
 
   private Turn turn(String name, Subject subject, String load)

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Runs {@code lab groups}. The clusters run one after another, because idle groups take processor
@@ -59,7 +58,7 @@ public final class GroupsBenchmark {
       try (ChildProcesses children = new ChildProcesses(Path.of(""), clock, progress)) {
         Subjects.Cluster cluster =
             new Subjects(settings.launcher, "node", children, clock).spread(ports, groups);
-        Subject.Load closedLoop = cluster.puts(CONNECTIONS, Optional.empty());
+        Subject.Load closedLoop = cluster.puts(CONNECTIONS);
         var _ = closedLoop.run(settings.warmUp);
         String name = groups + " groups";
         List<Round> rounds = new ArrayList<>();
@@ -79,7 +78,7 @@ public final class GroupsBenchmark {
 
   private boolean isWithinP99(String name, Subjects.Cluster cluster, double rate)
       throws IOException, InterruptedException {
-    BenchmarkReport report = cluster.puts(CONNECTIONS, Optional.of(rate)).run(settings.duration);
+    BenchmarkReport report = cluster.putsAt(rate, CONNECTIONS, settings.duration);
     long p99 = report.latency().p99();
     progress.printf(
         Locale.ROOT,

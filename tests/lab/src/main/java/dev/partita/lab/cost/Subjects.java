@@ -11,6 +11,7 @@ import dev.partita.lab.harness.Pages;
 import dev.partita.lab.harness.Ports;
 import dev.partita.lab.vectors.ImageSearches;
 import dev.partita.load.Benchmark;
+import dev.partita.load.BenchmarkReport;
 import dev.partita.load.BenchmarkSettings;
 import dev.partita.load.Call;
 import dev.partita.load.CallLoad;
@@ -47,9 +48,14 @@ final class Subjects {
   private static final int PARTITION_WRITE_UNITS = 1_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration CONNECTING = Duration.ofSeconds(2);
   private static final String TABLE = "bench";
   private static final BenchmarkSettings.Table PLAIN =
       new BenchmarkSettings.Table(TABLE, 0, Optional.empty());
+  private static final BenchmarkSettings.Table INDEXED =
+      new BenchmarkSettings.Table(TABLE, 2, Optional.empty());
+  private static final BenchmarkSettings.Table STREAMED =
+      new BenchmarkSettings.Table(TABLE, 2, Optional.of(StreamView.NEW_AND_OLD_IMAGES));
   private static final String CREATE =
       """
       {"TableName":"%s",
@@ -90,11 +96,20 @@ final class Subjects {
       return nodes;
     }
 
-    /** Puts through the first node, at a rate or in a closed loop. */
-    Subject.Load puts(int connections, Optional<Double> perSecond)
+    /** Puts through the first node, in a closed loop. */
+    Subject.Load puts(int connections) throws IOException, InterruptedException {
+      return items(workload(connections));
+    }
+
+    /** The same at a rate. The requests that open the connections are not measured. */
+    BenchmarkReport putsAt(double perSecond, int connections, Duration duration)
         throws IOException, InterruptedException {
-      return items(
-          new Workload(first, PLAIN, Operation.PUT, Items.USUAL_BYTES, connections), perSecond);
+      var settings = settings(workload(connections), Optional.of(perSecond), duration);
+      return new Benchmark(settings, clock, silent).measure(CONNECTING, duration);
+    }
+
+    private Workload workload(int connections) {
+      return new Workload(first, PLAIN, Operation.PUT, Items.USUAL_BYTES, connections);
     }
   }
 
@@ -112,7 +127,7 @@ final class Subjects {
     Cluster cluster = spread(ports, groups);
     Map<String, Subject.Load> loads = new LinkedHashMap<>();
     for (int count : connections) {
-      loads.put("PutItem on " + count, cluster.puts(count, Optional.empty()));
+      loads.put("PutItem on " + count, cluster.puts(count));
     }
     return new Subject(cluster.nodes(), loads, Map.of());
   }
@@ -171,12 +186,11 @@ final class Subjects {
   Subject production(SecuredServers security) throws IOException, InterruptedException {
     List<Child> server = List.of(children.partita(launcher, home, MEBIBYTES, security.options()));
     Endpoint user = security.user(children.await(server, () -> address(server)), home, TABLE);
-    var table = new BenchmarkSettings.Table(TABLE, 2, Optional.of(StreamView.NEW_AND_OLD_IMAGES));
     Map<String, Subject.Load> loads = new LinkedHashMap<>();
     for (Operation operation : List.of(Operation.GET, Operation.PUT)) {
       loads.put(
           operation == Operation.GET ? "GetItem" : "PutItem",
-          items(new Workload(user, table, operation, PRODUCTION_ITEM_BYTES, CONNECTIONS)));
+          items(new Workload(user, STREAMED, operation, PRODUCTION_ITEM_BYTES, CONNECTIONS)));
     }
     new ApiClient(user)
         .call(
@@ -186,13 +200,46 @@ final class Subjects {
     return new Subject(handles(server), loads, Map.of());
   }
 
+  /** One server with the production table's items, indexes and stream. */
+  Subject stream() throws IOException, InterruptedException {
+    return puts(server(), STREAMED, PRODUCTION_ITEM_BYTES, CONNECTIONS);
+  }
+
+  /** The same without the stream. */
+  Subject indexes() throws IOException, InterruptedException {
+    return puts(server(), INDEXED, PRODUCTION_ITEM_BYTES, CONNECTIONS);
+  }
+
+  /** Three nodes with the table of {@link #stream}. */
+  Subject replicated(Ports ports) throws IOException, InterruptedException {
+    List<Child> nodes = nodes(ports, 1, MEBIBYTES, /* javaOption= */ "");
+    return puts(nodes, STREAMED, PRODUCTION_ITEM_BYTES, CONNECTIONS);
+  }
+
+  /** One server with one connection. */
+  Subject lone() throws IOException, InterruptedException {
+    return puts(server(), PLAIN, Items.USUAL_BYTES, 1);
+  }
+
+  private List<Child> server() throws IOException {
+    return List.of(children.partita(launcher, home, MEBIBYTES, List.of()));
+  }
+
+  private Subject puts(
+      List<Child> servers, BenchmarkSettings.Table table, int itemBytes, int connections)
+      throws IOException, InterruptedException {
+    Endpoint first = open(children.awaitReady(servers).getFirst());
+    Subject.Load load = items(new Workload(first, table, Operation.PUT, itemBytes, connections));
+    return new Subject(handles(servers), Map.of("PutItem", load), Map.of());
+  }
+
   private static URI address(List<Child> server) throws IOException {
     return ChildProcesses.announcedAddress(server.getFirst());
   }
 
   /** One server that reads pages which it has not cached. */
   Subject pages() throws IOException, InterruptedException {
-    List<Child> server = List.of(children.partita(launcher, home, MEBIBYTES, List.of()));
+    List<Child> server = server();
     Endpoint endpoint = open(children.awaitReady(server).getFirst());
     new ApiClient(endpoint)
         .call("CreateTable", CREATE.formatted(Pages.TABLE.table(), PARTITION_WRITE_UNITS));
@@ -226,16 +273,11 @@ final class Subjects {
       int itemBytes,
       int connections) {}
 
-  private Subject.Load items(Workload workload) throws IOException, InterruptedException {
-    return items(workload, Optional.empty());
-  }
-
   /** Also creates and fills the table, if the workload needs it. */
-  private Subject.Load items(Workload workload, Optional<Double> perSecond)
-      throws IOException, InterruptedException {
-    new Benchmark(settings(workload, perSecond, TIMEOUT), clock, silent).prepare();
+  private Subject.Load items(Workload workload) throws IOException, InterruptedException {
+    new Benchmark(settings(workload, Optional.empty(), TIMEOUT), clock, silent).prepare();
     return duration ->
-        new Benchmark(settings(workload, perSecond, duration), clock, silent)
+        new Benchmark(settings(workload, Optional.empty(), duration), clock, silent)
             .measure(Duration.ZERO, duration);
   }
 
