@@ -158,6 +158,7 @@ divide_memory() {
   [ "$heap" -le 4096 ] || heap=4096
   heap_option=-Xmx${heap}m
   # glibc keeps much of the memory that native code frees, in up to eight heaps for each processor. With few
-  # heaps, and a fixed threshold instead of a growing one, it returns most of it.
-  export MALLOC_ARENA_MAX=$((heap / 96 + 1)) MALLOC_TRIM_THRESHOLD_=1048576
+  # heaps, and a fixed threshold instead of a growing one, it returns most of it. That also fixes the size
+  # from which it maps each allocation anew; at the default of 128 KiB, most batches of writes would be.
+  export MALLOC_ARENA_MAX=$((heap / 96 + 1)) MALLOC_TRIM_THRESHOLD_=1048576 MALLOC_MMAP_THRESHOLD_=1048576
 }
