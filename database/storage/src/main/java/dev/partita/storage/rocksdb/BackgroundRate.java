@@ -33,7 +33,8 @@ final class BackgroundRate implements AutoCloseable {
       "Linux".equals(System.getProperty("os.name")) ? 2_000 : 20_000;
 
   /** Each file in level 0 beyond these allows paced bytes to be written once more. */
-  private static final int LEVEL_0_FILES_USUAL = 7;
+  private static final int LEVEL_0_FILES_USUAL =
+      LevelShape.ITEMS_FACTOR_MAX * LevelShape.LEVEL_0_FILES + 3;
 
   /** The time constant of the moving average of the ingest. */
   private static final double AVERAGE_SECONDS = 2;

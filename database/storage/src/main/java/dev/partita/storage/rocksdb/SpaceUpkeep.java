@@ -83,16 +83,17 @@ final class SpaceUpkeep {
   }
 
   private void applyShape() {
-    MutableColumnFamilyOptions changes =
-        MutableColumnFamilyOptions.builder()
-            .setWriteBufferSize(shape.bufferBytes())
-            .setMaxBytesForLevelBase(shape.baseLevelBytes())
-            .setLevel0SlowdownWritesTrigger(shape.slowdownFiles())
-            .setLevel0StopWritesTrigger(shape.stopFiles())
-            .build();
-    for (ColumnFamilyHandle family : families) {
+    for (ColumnFamily family : ColumnFamily.values()) {
+      MutableColumnFamilyOptions changes =
+          MutableColumnFamilyOptions.builder()
+              .setWriteBufferSize(shape.bufferBytes())
+              .setLevel0FileNumCompactionTrigger(shape.level0Files(family))
+              .setMaxBytesForLevelBase(shape.baseLevelBytes(family))
+              .setLevel0SlowdownWritesTrigger(shape.slowdownFiles())
+              .setLevel0StopWritesTrigger(shape.stopFiles())
+              .build();
       try {
-        database.setOptions(family, changes);
+        database.setOptions(families[family.id()], changes);
       } catch (RocksDBException e) {
         // They apply even so, and RocksDB's file of options is never read.
         LOGGER.debug("store {}: failed to record options: {}", database.getName(), e.getMessage());

@@ -72,6 +72,8 @@ final class StoreOptions implements AutoCloseable {
   /** For families whose keys are mostly read one by one. */
   private final ColumnFamilyOptions pointFamily;
 
+  private final ColumnFamilyOptions items;
+
   final LevelShape largestShape;
   final LevelShape initialShape;
   final CompactionSpace.Listener space;
@@ -138,6 +140,10 @@ final class StoreOptions implements AutoCloseable {
         new ColumnFamilyOptions(family)
             .setMemtableWholeKeyFiltering(true)
             .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_SHARE);
+    items =
+        new ColumnFamilyOptions(pointFamily)
+            .setLevel0FileNumCompactionTrigger(initialShape.level0Files(ColumnFamily.ITEMS))
+            .setMaxBytesForLevelBase(initialShape.baseLevelBytes(ColumnFamily.ITEMS));
     switch (durability) {
       case SYNC -> write.setSync(true);
       case ASYNC -> write.setSync(false);
@@ -216,7 +222,8 @@ final class StoreOptions implements AutoCloseable {
     for (ColumnFamily member : ColumnFamily.values()) {
       ColumnFamilyOptions options =
           switch (member) {
-            case ITEMS, TRANSACTIONS -> pointFamily;
+            case ITEMS -> items;
+            case TRANSACTIONS -> pointFamily;
             case META, LOCAL_INDEX_ROWS, CHANGES, EXPIRY -> family;
           };
       descriptors.add(new ColumnFamilyDescriptor(nameOf(member), options));
@@ -242,6 +249,7 @@ final class StoreOptions implements AutoCloseable {
     guard.close();
     failures.close();
     written.close();
+    items.close();
     pointFamily.close();
     family.close();
     filter.close();

@@ -12,7 +12,7 @@ import org.rocksdb.RocksDBException;
 /** Whether a store is approaching one of the limits at which RocksDB delays all its writes. */
 final class WritePressure {
   /** RocksDB delays writes from 20 files, and from 64 GiB. */
-  static final int LEVEL_0_FILES_HIGH = 12;
+  static final int LEVEL_0_FILES_HIGH = 16;
 
   private static final long PENDING_BYTES_HIGH = 32L << 30;
 

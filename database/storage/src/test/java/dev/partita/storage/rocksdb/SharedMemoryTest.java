@@ -59,10 +59,10 @@ class SharedMemoryTest {
   void aLargeIndexStaysInASmallCache() throws InterruptedException {
     String prefix = "k".repeat(2_000);
     try (OpenedStore opened = new OpenedStore(directory, Durability.ASYNC, /* format= */ 7)) {
-      // The fourth file starts a compaction. The indexes of level 0 are pinned; its output's is
+      // The eighth file starts a compaction. The indexes of level 0 are pinned; its output's is
       // not.
-      for (int file = 0; file < 4; file++) {
-        for (int item = file; item < 1_000; item += 4) {
+      for (int file = 0; file < 8; file++) {
+        for (int item = file; item < 1_000; item += 8) {
           opened.put(prefix + item, "v".repeat(8_192));
         }
         opened.store.flush();

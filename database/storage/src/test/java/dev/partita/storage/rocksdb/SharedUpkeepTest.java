@@ -95,10 +95,10 @@ class SharedUpkeepTest {
       // 100 MiB a second of a load, and 10 of clients.
       for (long tenth = 1; tenth <= 100; tenth++) {
         rate.paced(10 * MIB);
-        rate.update(tenth * SECOND / 10, 11 * MIB, 0, 4);
+        rate.update(tenth * SECOND / 10, 11 * MIB, 0, 8);
       }
       assertEquals(64 + 125 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
-      rate.update(10 * SECOND, 0, 0, 11);
+      rate.update(10 * SECOND, 0, 0, 15);
       assertEquals(64 + 500 + 320, (double) rate.limiter.getBytesPerSecond() / MIB, 20);
     }
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.partita.base.Clock;
+import dev.partita.storage.ColumnFamily;
 import dev.partita.storage.DiskSpace;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -26,9 +27,10 @@ class SpaceUpkeepTest {
     assertEquals(LARGEST, shape(10_000 * MIB, /* isFull= */ false));
     for (long free = 64 * MIB; free < 10_000 * MIB; free += free / 10) {
       LevelShape shape = shape(free, /* isFull= */ false);
-      long bytes = shape.stopFiles() * shape.bufferBytes() + shape.baseLevelBytes();
+      long bytes =
+          shape.stopFiles() * shape.bufferBytes() + shape.baseLevelBytes(ColumnFamily.ITEMS);
       assertTrue(bytes <= free - 32 * MIB, shape::toString);
-      assertTrue(shape.slowdownFiles() > LevelShape.LEVEL_0_FILES, shape::toString);
+      assertTrue(shape.slowdownFiles() > shape.level0Files(ColumnFamily.ITEMS), shape::toString);
     }
   }
 
