@@ -11,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -157,8 +156,8 @@ class RestartTest {
       fill(client);
       server.kill();
     }
-    Path log = largestLog();
-    long length = Files.size(log);
+    Path log = WriteAheadLogs.largest(data());
+    long length = WriteAheadLogs.recordBytes(log);
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "rw")) {
       file.seek(length / 2);
       int old = file.read();
@@ -188,7 +187,7 @@ class RestartTest {
         RawClient client = new RawClient(server.address())) {
       fill(client);
       server.kill();
-      log = largestLog();
+      log = WriteAheadLogs.largest(data());
       Files.copy(log, aside);
     }
     List<String> before;
@@ -201,20 +200,11 @@ class RestartTest {
     assertFalse(Files.exists(log));
     Files.move(aside, log);
     try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-      channel.truncate(channel.size() - 1);
+      channel.truncate(WriteAheadLogs.recordBytes(log) - 1);
     }
     try (ServerProcess server = ServerProcess.startPooled(data());
         RawClient client = new RawClient(server.address())) {
       assertEquals(before, everything(client));
-    }
-  }
-
-  private Path largestLog() throws IOException {
-    try (Stream<Path> files = Files.walk(data())) {
-      return files
-          .filter(path -> path.getFileName().toString().endsWith(".log"))
-          .max(Comparator.comparingLong(path -> path.toFile().length()))
-          .orElseThrow();
     }
   }
 

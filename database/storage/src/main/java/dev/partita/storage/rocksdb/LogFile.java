@@ -104,11 +104,40 @@ final class LogFile implements AutoCloseable {
     if (length == 0 && type(offset) == 0) {
       return false; // not even the header was written
     }
-    if (length > available) {
-      return checksumMatches(offset, available);
-    }
     int end = offset + HEADER_BYTES + length;
-    return !isZero(Math.max(offset, end - ZERO_TAIL_BYTES), end) && !hasZeroSector(offset, end);
+    return isCompleteLastFragment(offset)
+        || (length <= available
+            && !isZero(Math.max(offset, end - ZERO_TAIL_BYTES), end)
+            && !hasZeroSector(offset, end));
+  }
+
+  /**
+   * Whether the checksum at {@code offset} matches the rest of the block, without its {@link
+   * LogPadding}. The payload may end with zeros too.
+   */
+  private boolean isCompleteLastFragment(int offset) {
+    int payload = offset + HEADER_BYTES;
+    int zeros = blockLength;
+    while (zeros > payload && block[zeros - 1] == 0) {
+      zeros--;
+    }
+    for (int end = zeros; end <= Math.min(blockLength, zeros + 2 * SECTOR_BYTES); end++) {
+      if (checksumMatches(offset, end - payload)) {
+        return true;
+      }
+    }
+    return checksumMatches(offset, blockLength - payload);
+  }
+
+  /** Whether the file has only zeros from {@code position} on. Loads other blocks. */
+  boolean isZeroFrom(long position) throws IOException {
+    int offset = (int) (position % BLOCK_BYTES);
+    for (long number = position / BLOCK_BYTES; number < blockCount(); number++, offset = 0) {
+      if (!isZero(offset, readBlock(number))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether a sector is zero in its part between the two offsets of the block. */

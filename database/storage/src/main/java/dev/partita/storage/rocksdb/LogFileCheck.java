@@ -33,6 +33,8 @@ import org.slf4j.LoggerFactory;
  *       off, so that it cannot be misread later, and reported at INFO.
  * </ul>
  *
+ * <p>Zeros behind the last record of a log are {@link LogPadding}, and are cut off too.
+ *
  * <p>Only logs that the MANIFEST still needs are checked, since RocksDB reads no others. The end of
  * an older log may really be missing. An example: a process is killed during a write. The next
  * start reads that write from memory, not from the disk, and stores it in a data file. If power
@@ -162,17 +164,21 @@ final class LogFileCheck {
       if (bad == UNKNOWN) {
         return check.nextSequence;
       }
-      check.refuseIfWriteFollows(bad);
-      for (Path later : laterLogs) {
-        check.refuseIfHoldsWrite(bad, later);
-      }
       end = check.recordStart == UNKNOWN ? bad : check.recordStart;
-      LOGGER.info(
-          "{}: the last write was torn ({}), cutting off {} bytes from byte {} on",
-          path,
-          check.finding,
-          file.size() - end,
-          end);
+      // If the zeros were writes, the sequence numbers of the next log show it.
+      boolean isPadding = end == bad && bad > 0 && file.isZeroFrom(bad);
+      if (!isPadding) {
+        check.refuseIfWriteFollows(bad);
+        for (Path later : laterLogs) {
+          check.refuseIfHoldsWrite(bad, later);
+        }
+        LOGGER.info(
+            "{}: the last write was torn ({}), cutting off {} bytes from byte {} on",
+            path,
+            check.finding,
+            file.size() - end,
+            end);
+      }
     }
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
       channel.truncate(end);
@@ -181,7 +187,8 @@ final class LogFileCheck {
     return check.nextSequence;
   }
 
-  private static List<Path> logs(Path directory, long smallestNeeded) throws IOException {
+  /** The write-ahead logs from a number on, in order. */
+  static List<Path> logs(Path directory, long smallestNeeded) throws IOException {
     List<Path> logs = new ArrayList<>();
     if (Files.isDirectory(directory)) {
       try (var entries = Files.newDirectoryStream(directory, "*" + LOG_SUFFIX)) {
@@ -260,10 +267,14 @@ final class LogFileCheck {
       }
     }
     headLength += file.copyPayload(offset, head, headLength, head.length - headLength);
-    if (type == LogFile.MIDDLE || type == LogFile.FIRST) {
-      return true;
+    if (holdsBatches && nextSequence != UNKNOWN && headLength >= Long.BYTES) {
+      long sequence = (long) LONG.get(head, 0);
+      if (sequence != nextSequence) {
+        finding = "writes are missing: sequence " + nextSequence + " is followed by " + sequence;
+        return false;
+      }
     }
-    return endRecord();
+    return type == LogFile.MIDDLE || type == LogFile.FIRST || endRecord();
   }
 
   private boolean endRecord() {
@@ -272,12 +283,7 @@ final class LogFileCheck {
         finding = "a record is too short for a write";
         return false;
       }
-      long sequence = (long) LONG.get(head, 0);
-      if (nextSequence != UNKNOWN && sequence != nextSequence) {
-        finding = "writes are missing: sequence " + nextSequence + " is followed by " + sequence;
-        return false;
-      }
-      nextSequence = sequence + ((int) INT.get(head, Long.BYTES) & 0xffffffffL);
+      nextSequence = (long) LONG.get(head, 0) + ((int) INT.get(head, Long.BYTES) & 0xffffffffL);
     } else {
       smallestNeededLog =
           Math.max(smallestNeededLog, VersionEdit.smallestNeededLog(head, headLength));

@@ -74,6 +74,7 @@ public final class RocksDbStore implements WritableStore {
   private final DeletedRanges deletedRanges;
   private final SmallFiles smallFiles;
   private final WritePressure pressure;
+  private final LogPadding padding;
   private final StoreCache cache;
   final TombstoneRuns tombstones;
   final QueueHeads heads = new QueueHeads();
@@ -115,6 +116,7 @@ public final class RocksDbStore implements WritableStore {
     this.upkeep = memory.upkeep().add(database, families, options.deletion, space, leases, clock);
     this.pressure =
         new WritePressure(database, families, leases, uncompacted, memory, options.bufferBytes());
+    this.padding = new LogPadding(directory);
     options.guard.opened(uncompacted);
     for (ColumnFamily family : ColumnFamily.values()) {
       // The records of write sets contain families as ids.
@@ -415,6 +417,9 @@ public final class RocksDbStore implements WritableStore {
       upkeep.wrote(batch.length);
       smallFiles.wrote(batch.length);
       logBytes.addAndGet(hasWriteAheadLog(durability) ? batch.length : 0);
+      if (durability == Durability.SYNC) {
+        padding.wrote(batch.length);
+      }
     } catch (RocksDBException e) {
       throw RocksDbErrors.translate(directory, options.failures.failed(e));
     } finally {

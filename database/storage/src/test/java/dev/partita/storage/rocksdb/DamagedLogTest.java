@@ -20,15 +20,21 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Damage to the write-ahead log is refused. If only the last write is torn, only that one is
- * missing.
+ * missing. Both hold with and without the zeros of {@link LogPadding} behind the records.
  */
+@ParameterizedClass
+@ValueSource(ints = {0, 40_000})
 class DamagedLogTest {
   private static final int WRITES = 60;
 
   @TempDir Path temporary;
+  @Parameter int paddingBytes;
 
   /**
    * Value lengths that place records inside a block, across one block border, and across several
@@ -60,6 +66,18 @@ class DamagedLogTest {
     return killed;
   }
 
+  /** Returns the records of a log, and leaves {@link #paddingBytes} behind them. */
+  private byte[] records(Path log) throws IOException {
+    LogFileCheck.checkStore(log.getParent());
+    byte[] records = Files.readAllBytes(log);
+    writePadded(log, records);
+    return records;
+  }
+
+  private void writePadded(Path log, byte[] records) throws IOException {
+    Files.write(log, Arrays.copyOf(records, records.length + paddingBytes));
+  }
+
   private static Path onlyLog(Path store) throws IOException {
     List<Path> logs = new ArrayList<>();
     try (var entries = Files.newDirectoryStream(store, "*.log")) {
@@ -83,7 +101,7 @@ class DamagedLogTest {
   void everyFlippedBitIsRefusedNamingFileAndPosition() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     for (int round = 0; round < 150; round++) {
@@ -101,12 +119,12 @@ class DamagedLogTest {
     }
   }
 
-  private static void expectRefusalOfFlip(
-      Path killed, Path log, byte[] whole, int bit, String message) throws IOException {
+  private void expectRefusalOfFlip(Path killed, Path log, byte[] whole, int bit, String message)
+      throws IOException {
     writeByte(log, bit / 8, (byte) (whole[bit / 8] ^ (1 << (bit % 8))));
     if (isPadding(whole, bit / 8)) {
       LogFileCheck.checkStore(killed);
-      writeByte(log, bit / 8, whole[bit / 8]);
+      writePadded(log, whole);
       return;
     }
     DamagedFileException refusal =
@@ -146,7 +164,7 @@ class DamagedLogTest {
   void scatteredDamageIsRefusedOrCostsAtMostTheLastWrite() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     long seed = Long.getLong("partita.seed", 1);
     Random random = new Random(seed);
     int refused = 0;
@@ -158,7 +176,7 @@ class DamagedLogTest {
         damaged[from + random.nextInt(whole.length - from)] ^= (byte) (1 + random.nextInt(255));
       }
       Path copy = freshCopy(killed, round);
-      Files.write(copy.resolve(log.getFileName()), damaged);
+      writePadded(copy.resolve(log.getFileName()), damaged);
       String message = "seed " + seed + " round " + round;
       try (OpenedStore opened = new OpenedStore(copy)) {
         assertTrue(firstMissing(opened, message) >= WRITES - 1, message);
@@ -189,7 +207,7 @@ class DamagedLogTest {
   void aFlippedBitInEveryByteOfTheLastButOneRecordIsRefused() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     int last = lastRecord(whole.length, log);
     // The record before the last ends where the last begins. Damage its last 120 bytes.
     for (int position = last - 120; position < last; position++) {
@@ -218,7 +236,7 @@ class DamagedLogTest {
   void aTornLastWriteIsCutOffWhereverItEnds() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     int last = lastRecord(whole.length, log);
     for (int end = last; end < whole.length; end += 1 + (end - last) / 4) {
       Path copy = freshCopyOfFiles(killed, end);
@@ -230,7 +248,7 @@ class DamagedLogTest {
       // A file system may have extended the file before writing the data.
       Path zeroed = freshCopyOfFiles(killed, -end);
       byte[] zeros = Arrays.copyOf(Arrays.copyOf(whole, end), whole.length);
-      Files.write(zeroed.resolve(log.getFileName()), zeros);
+      writePadded(zeroed.resolve(log.getFileName()), zeros);
       expectAllButTheLast(zeroed, "zeros from " + end);
     }
   }
@@ -262,18 +280,20 @@ class DamagedLogTest {
     long before;
     try (OpenedStore opened = new OpenedStore(original)) {
       opened.put("small", "1");
-      before = Files.size(onlyLog(original));
+      Path first = Files.createDirectory(temporary.resolve("first"));
+      RocksDbStoreTest.copy(original, first);
+      before = records(onlyLog(first)).length;
       opened.put("big", "x".repeat(200_000));
       RocksDbStoreTest.copy(original, killed);
     }
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     // The pages of an unforced write may reach the disk in any order, so there may be a hole before
     // its last block.
     byte[] holed = whole.clone();
     Arrays.fill(holed, 40_000, 80_000, (byte) 0);
     for (byte[] torn : List.of(Arrays.copyOf(whole, 150_000), holed)) {
-      Files.write(log, torn);
+      writePadded(log, torn);
       LogFileCheck.checkStore(killed);
       assertEquals(before, Files.size(log));
     }
@@ -287,12 +307,12 @@ class DamagedLogTest {
   void aLostBlockInTheMiddleIsRefused() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     for (int block = 0; block < whole.length / LogFile.BLOCK_BYTES; block++) {
       byte[] damaged = whole.clone();
       int start = block * LogFile.BLOCK_BYTES;
       Arrays.fill(damaged, start, start + LogFile.BLOCK_BYTES, (byte) 0);
-      Files.write(log, damaged);
+      writePadded(log, damaged);
       DamagedFileException refusal =
           assertThrows(DamagedFileException.class, () -> LogFileCheck.checkStore(killed));
       assertEquals(start, refusal.position());
@@ -306,27 +326,43 @@ class DamagedLogTest {
     Path store = Files.createDirectory(temporary.resolve("two"));
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     int last = lastRecord(whole.length, log);
     Files.writeString(store.resolve("CURRENT"), "MANIFEST-000001\n");
     Files.createFile(store.resolve("MANIFEST-000001"));
     Path first = store.resolve("000008.log");
-    Files.write(first, Arrays.copyOf(whole, last));
+    writePadded(first, Arrays.copyOf(whole, last));
     byte[] tail = Arrays.copyOfRange(whole, last, whole.length);
     Files.write(store.resolve("000009.log"), tail);
     LogFileCheck.checkStore(store);
     for (int cut : List.of(1, 5, 50, 400)) {
-      Files.write(first, Arrays.copyOf(whole, last - cut));
+      writePadded(first, Arrays.copyOf(whole, last - cut));
       DamagedFileException refusal =
           assertThrows(DamagedFileException.class, () -> LogFileCheck.checkStore(store));
       assertEquals(first.toString(), refusal.file());
     }
     // The file ends exactly between two records: only the sequence numbers show the loss.
     int lastButOne = lastRecordOf(Arrays.copyOf(whole, last));
-    Files.write(first, Arrays.copyOf(whole, lastButOne));
+    writePadded(first, Arrays.copyOf(whole, lastButOne));
     DamagedFileException refusal =
         assertThrows(DamagedFileException.class, () -> LogFileCheck.checkStore(store));
     assertTrue(refusal.getMessage().contains("writes are missing"), refusal.getMessage());
+
+    // No sequence number is left to show the loss.
+    Files.write(first, new byte[last]);
+    refusal = assertThrows(DamagedFileException.class, () -> LogFileCheck.checkStore(store));
+    assertEquals(first.toString(), refusal.file());
+  }
+
+  @Test
+  void everyFlippedBitInTheLastHeaderIsRefused() throws IOException {
+    Path killed = killedStore();
+    Path log = onlyLog(killed);
+    byte[] whole = records(log);
+    int last = lastRecord(whole.length, log);
+    for (int bit = last * 8; bit < (last + LogFile.HEADER_BYTES) * 8; bit++) {
+      expectRefusalOfFlip(killed, log, whole, bit, "bit " + bit);
+    }
   }
 
   private int lastRecordOf(byte[] records) throws IOException {
@@ -343,7 +379,7 @@ class DamagedLogTest {
   void aLogThatIsNoLongerNeededMayLackItsEnd() throws IOException {
     Path killed = killedStore();
     Path log = onlyLog(killed);
-    byte[] whole = Files.readAllBytes(log);
+    byte[] whole = records(log);
     Path restarted = temporary.resolve("restarted");
     try (OpenedStore opened = new OpenedStore(killed)) {
       opened.put("later", "1");

@@ -288,7 +288,7 @@ class DamagedStoreTest {
     Files.write(file, damaged);
     try (OpenedStore opened = new OpenedStore(store, Durability.ASYNC)) {
       int round = 0;
-      // The fourth new file makes RocksDB compact them all.
+      // The eighth new file makes RocksDB compact them all.
       for (; opened.store.statistics().damagedFiles() == 0 && round < 1000; round++) {
         overwrite(opened, round);
       }

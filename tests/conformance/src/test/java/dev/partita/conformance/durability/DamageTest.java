@@ -12,6 +12,7 @@ import dev.partita.conformance.RawClient;
 import dev.partita.conformance.RawClient.Answer;
 import dev.partita.conformance.Seeds;
 import dev.partita.conformance.ServerProcess;
+import dev.partita.conformance.WriteAheadLogs;
 import dev.partita.testing.Directories;
 import dev.partita.testing.FreePorts;
 import dev.partita.testing.reference.Json;
@@ -56,7 +57,7 @@ class DamageTest {
   private static final int BLOCK_ITEMS_MAX = 60;
 
   /** More than the number of new data files that triggers a compaction. */
-  private static final int STARTS = 5;
+  private static final int STARTS = 9;
 
   private final long seed = Seeds.next("damage");
 
@@ -107,15 +108,6 @@ class DamageTest {
     }
   }
 
-  private Path largest(String suffix) throws IOException {
-    try (Stream<Path> files = Files.walk(data())) {
-      return files
-          .filter(path -> path.getFileName().toString().endsWith(suffix))
-          .max(Comparator.comparingLong(path -> path.toFile().length()))
-          .orElseThrow();
-    }
-  }
-
   private static void flipBit(Path file, int position, int bit) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     bytes[position] ^= (byte) (1 << bit);
@@ -125,11 +117,11 @@ class DamageTest {
   @Test
   void anyBitInTheMiddleOfTheLogStopsTheStart() throws IOException {
     SplittableRandom random = new SplittableRandom(seed);
-    Path log = largest(".log");
+    Path log = WriteAheadLogs.largest(data());
     byte[] sound = Files.readAllBytes(log);
     for (int flip = 0; flip < FLIPS_PER_LOG; flip++) {
-      // The last item takes less than a twentieth of the file; preallocated space is not written.
-      int position = random.nextInt((int) (sound.length * 0.9));
+      // The last item takes less than a twentieth of the records.
+      int position = random.nextInt((int) (WriteAheadLogs.recordBytes(log) * 0.9));
       flipBit(log, position, random.nextInt(8));
       String line = refusal();
       assertTrue(line.contains("damaged file " + log + " at byte "), line);
@@ -369,7 +361,7 @@ class DamageTest {
       Files.delete(lost); // Fails if the start created anything in it.
       Files.move(aside, lost);
     }
-    Path log = largest(".log");
+    Path log = WriteAheadLogs.largest(data());
     Files.move(log, aside);
     assertTrue(refusal().contains("write-ahead log is missing"));
     Files.move(aside, log);

@@ -215,7 +215,9 @@ final class DiskImage {
       } else if (written.containsKey(node)) {
         Files.copy(written.get(node), path);
       } else {
-        written.put(node, Files.write(path, node.contentOnDisk(random)));
+        // Only RocksDB's log relies on whole sectors, to tell a torn write from damage.
+        boolean keepsSectors = entry.getKey().matches("\\d+\\.log");
+        written.put(node, Files.write(path, node.contentOnDisk(random, keepsSectors)));
       }
     }
   }

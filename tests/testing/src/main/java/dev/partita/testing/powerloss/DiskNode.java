@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A file or directory: its content for the process, and the part that must be on disk. */
 final class DiskNode {
+  private static final int SECTOR_BYTES = 512;
+
   final boolean isDirectory;
 
   /** The names as the process last saw them. */
@@ -55,8 +57,13 @@ final class DiskNode {
     return position < forcedUpTo;
   }
 
-  /** The forced content, plus none, all or a first part of the later writes. */
-  byte[] contentOnDisk(Random random) throws IOException {
+  /**
+   * The forced content, plus none, all or a first part of the later writes.
+   *
+   * @param keepsSectors whether a torn write over existing bytes changes a random set of whole
+   *     sectors, instead of ending at any byte
+   */
+  byte[] contentOnDisk(Random random, boolean keepsSectors) throws IOException {
     int forced = 0;
     while (forced < changes.size() && isForced(changes.get(forced).position())) {
       forced++;
@@ -75,7 +82,11 @@ final class DiskNode {
     if (kept < later
         && random.nextBoolean()
         && changes.get(forced + kept) instanceof JournalEvent.Write torn) {
-      content.apply(torn, random.nextInt(torn.bytes().length + 1));
+      if (keepsSectors && torn.offset() < content.length) {
+        content.applySectors(torn, random);
+      } else {
+        content.apply(torn, random.nextInt(torn.bytes().length + 1));
+      }
     }
     return content.bytes();
   }
@@ -109,6 +120,20 @@ final class DiskNode {
             JournalEvent.Link _,
             JournalEvent.Note _ ->
             throw new IllegalStateException("no change of content: " + change);
+      }
+    }
+
+    /** The length stays, so what the write would append is lost. */
+    void applySectors(JournalEvent.Write write, Random random) {
+      int offset = Math.toIntExact(write.offset());
+      int end = Math.min(length, offset + write.bytes().length);
+      int start = offset;
+      while (start < end) {
+        int next = Math.min(end, (start / SECTOR_BYTES + 1) * SECTOR_BYTES);
+        if (random.nextBoolean()) {
+          System.arraycopy(write.bytes(), start - offset, bytes, start, next - start);
+        }
+        start = next;
       }
     }
 
