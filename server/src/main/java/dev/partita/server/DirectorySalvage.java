@@ -190,7 +190,9 @@ public final class DirectorySalvage {
       lost.add("damaged items: " + report.damagedItemCount());
     }
     if (report.lostWrites() > 0) {
-      lost.add("writes in damaged parts of the log: at least " + report.lostWrites());
+      lost.add(
+          "records in damaged parts of the log: at least %d; one write can have several"
+              .formatted(report.lostWrites()));
     }
     return lost;
   }
