@@ -79,6 +79,7 @@ final class DataGroups implements AutoCloseable {
   private final Groups groups;
   private final NodeReplicas hosted;
   private @Nullable GroupChanges changes;
+  private @Nullable FoundingWatch founding;
 
   /** Null outside a cluster. */
   private final @Nullable ClusterReplicas replicas;
@@ -155,8 +156,11 @@ final class DataGroups implements AutoCloseable {
           replicated == null
               ? null
               : new ClusterReplicas(replicated, hosted, groups, directory.path());
-      if (cluster != null) {
-        cluster.seat().founded().write(directory);
+      if (cluster != null
+          && replicated != null
+          && cluster.seat().founding() != ClusterSeat.Founding.NO) {
+        this.founding =
+            new FoundingWatch(cluster.seat(), here, replicated, directory, basics.scheduler());
       }
     } catch (MetadataUnavailableException | RuntimeException failed) {
       close();
@@ -224,6 +228,9 @@ final class DataGroups implements AutoCloseable {
   void startChanges(NodeBasics basics, @Nullable ClusterLink link, Executor background) {
     GroupHost host = new GroupHost(catalog, groups, hosted, basics.scheduler(), background);
     host.start();
+    if (founding != null) {
+      founding.start();
+    }
     NodeId node = link == null ? SINGLE_SERVER : link.access().seat().node();
     GroupHosts hosts = link == null ? host : new GroupRequests(node, host, link.network());
     changes =
@@ -349,15 +356,15 @@ final class DataGroups implements AutoCloseable {
   }
 
   /**
-   * Does {@code founding}. In a cluster it waits until most nodes are there and one of them has
-   * done it.
+   * Does {@code step}. In a cluster it waits until most nodes are there and one of them has done
+   * it.
    */
-  void inCluster(NodeConfiguration configuration, Founding founding)
+  void inCluster(NodeConfiguration configuration, Founding step)
       throws MetadataUnavailableException {
     long nextReport = clock.monotonicNanos() + FOUNDING_REPORT_AFTER.toNanos();
     while (true) {
       try {
-        founding.carryOut();
+        step.carryOut();
         return;
       } catch (MetadataUnavailableException unavailable) {
         ClusterConfiguration cluster = configuration.cluster();

@@ -1,5 +1,7 @@
 package dev.partita.server;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.partita.base.ClusterId;
 import dev.partita.base.Formats;
 import dev.partita.base.NodeId;
@@ -151,6 +153,42 @@ abstract class VersionedCluster {
             .header("Content-Type", "application/json")
             .build();
     return AdminJson.read(http.send(request, HttpResponse.BodyHandlers.ofByteArray()).body());
+  }
+
+  /** Repeats a request of DynamoDB's API, written with single quotes, until it succeeds. */
+  void call(String node, String operation, String body) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node(node).address().getPort()))
+            .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+            .header("Content-Type", "application/x-amz-json-1.0")
+            .header("X-Amz-Target", "DynamoDB_20120810." + operation)
+            .build();
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
+    while (true) {
+      HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+      // An earlier attempt may have created the table.
+      if (response.statusCode() == 200 || response.body().contains("ResourceInUseException")) {
+        return;
+      }
+      assertTrue(
+          response.statusCode() >= 500 || response.body().contains("ResourceNotFoundException"),
+          response.body());
+      assertTrue(System.nanoTime() - end < 0, response.body());
+      TimeUnit.MILLISECONDS.sleep(50);
+    }
+  }
+
+  /** Creates the table {@code notes}, with the key {@code p} and a stream. */
+  void createTable(String node) throws IOException, InterruptedException {
+    call(
+        node,
+        "CreateTable",
+        """
+        {'TableName':'notes','BillingMode':'PAY_PER_REQUEST',
+         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],
+         'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
+         'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}}
+        """);
   }
 
   void awaitFormat(String node, int format) throws Exception {
