@@ -239,7 +239,7 @@ final class ClusterLink {
     // The other nodes cannot report a removal while they are starting themselves.
     access.seat().checkNotRemoved(catalog.membership());
     logs = stores.logs();
-    stores.followCopyRate(catalog);
+    stores.follow(catalog);
     verification = new ClusterVerification(catalog, stores::compare);
     recovery.opened(access.seat().incarnation(), catalog, logs);
     peers.follow(catalog);

@@ -146,8 +146,9 @@ final class ReplicatedStores implements GroupStores {
     }
   }
 
-  /** Copies replicas at the rate that the catalog names from now on. */
-  void followCopyRate(TableCatalog catalog) {
+  /** Takes the format of entries and the rate of copies from the catalog from now on. */
+  void follow(TableCatalog catalog) {
+    node.useFormat(catalog::format);
     node.useCopyRate(() -> CopyRate.bytesPerSecond(catalog));
   }
 

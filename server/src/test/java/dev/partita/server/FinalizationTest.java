@@ -4,15 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Format;
 import dev.partita.base.Formats;
 import dev.partita.base.Version;
 import dev.partita.server.setting.Settings;
 import dev.partita.storage.StorageException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +38,16 @@ class FinalizationTest extends VersionedCluster {
     }
   }
 
+  private String nextStepWhenHealthy(String node) throws Exception {
+    while (true) {
+      Map<?, ?> report = send(node, "GET", "cluster?Brief=true&IgnoreClocks=true");
+      if ("healthy".equals(report.get("Verdict"))) {
+        return report.get("NextStep").toString();
+      }
+      TimeUnit.MILLISECONDS.sleep(50);
+    }
+  }
+
   @Test
   @Tag("slow")
   void aNewFormatIsWrittenOnceAllNodesReadIt() throws Exception {
@@ -46,11 +61,16 @@ class FinalizationTest extends VersionedCluster {
         refusal);
 
     restart("b", NEW);
+    assertEquals("none; one node at a time may be stopped", nextStepWhenHealthy("b"));
     restart("a", NEW);
+    assertEquals(
+        "finalize, unless you may roll back; one node at a time may be stopped",
+        nextStepWhenHealthy("b"));
     assertEquals("{}", finalizeAt("b"));
     for (String node : nodes.keySet()) {
       awaitFormat(node, NEW.newest());
     }
+    assertEquals("none; one node at a time may be stopped", nextStepWhenHealthy("b"));
 
     stop("a");
     StorageException atStart = assertThrows(StorageException.class, () -> start("a", OLD));
@@ -62,6 +82,43 @@ class FinalizationTest extends VersionedCluster {
         "cluster shop has format " + NEW.newest() + ", and " + version, atJoining.getMessage());
     start("d", NEW);
     awaitFormat("d", NEW.newest());
+  }
+
+  @Test
+  @Tag("slow")
+  void entriesRepeatTheirImagesUntilTheClusterIsFinalized() throws Exception {
+    int before = Format.IMAGE_REFERENCES.number() - 1;
+    found(new Formats(before, before));
+    createTable("a");
+    for (String node : List.of("a", "b", "c")) {
+      restart(node, Formats.CURRENT);
+    }
+    assertEquals(2, loggedCopies("mixed"));
+
+    assertEquals("{}", finalizeAt("a"));
+    for (String node : nodes.keySet()) {
+      awaitFormat(node, Format.NEWEST.number());
+    }
+    assertEquals(1, loggedCopies("finalized"));
+  }
+
+  /** Puts an item, and counts its text in the logs of a node that has it. */
+  private long loggedCopies(String key) throws Exception {
+    String text = "[" + (key + " ").repeat(50) + "]";
+    String item = "{'p':{'S':'%s'},'text':{'S':'%s'}}".formatted(key, text);
+    call("a", "PutItem", "{'TableName':'notes','Item':%s}".formatted(item));
+    long most = 0;
+    for (String node : nodes.keySet()) {
+      try (Stream<Path> files = Files.walk(directory.resolve(node).resolve("logs"))) {
+        long copies = 0;
+        for (Path file : files.filter(path -> path.toString().contains("/log_")).toList()) {
+          String log = Files.readString(file, StandardCharsets.ISO_8859_1);
+          copies += Pattern.compile(text, Pattern.LITERAL).matcher(log).results().count();
+        }
+        most = Math.max(most, copies);
+      }
+    }
+    return most;
   }
 
   @Test

@@ -21,8 +21,8 @@ import java.util.zip.CRC32C;
  * test compares the two. All integers are little-endian; see {@code docs/internals/formats.md}.
  */
 public final class WriteSet {
-  /** The only format version so far. */
-  static final int FORMAT_VERSION = 1;
+  /** Without {@link ImageReferences}. */
+  static final byte FORMAT_VERSION = 1;
 
   /** Bytes before the first record. */
   public static final int HEADER_BYTES = 12;
@@ -211,6 +211,21 @@ public final class WriteSet {
     return encoded;
   }
 
+  /** Like {@link #encode()}, but with each image only once. Needs format 13. */
+  public byte[] encodeWithReferences() {
+    ImageReferences references = new ImageReferences(encode());
+    RecordReader reader = new RecordReader(buffer, size);
+    while (reader.hasNext()) {
+      int kind = reader.nextByte();
+      reader.nextByte();
+      reader.skipBytes();
+      int length = kind == KIND_DELETE ? 0 : reader.nextLength();
+      references.add(reader.position, kind == KIND_PUT ? length : 0);
+      reader.position += length;
+    }
+    return references.shortened();
+  }
+
   /** CRC32C of the number of operations and the records. Equal write sets have equal digests. */
   public int digest() {
     INT.set(buffer, COUNT_OFFSET, operationCount);
@@ -226,13 +241,14 @@ public final class WriteSet {
   }
 
   /**
-   * Reads the result of {@link #encode()} and checks all of it: version, checksum, lengths, kinds,
-   * families, ranges and the number of operations. Keeps no reference to {@code encoded}.
+   * Reads either encoding and checks all of it: version, checksum, lengths, kinds, families, ranges
+   * and the number of operations. Keeps no reference to {@code bytes}.
    *
    * @throws IllegalArgumentException if any check fails
    */
-  public static WriteSet decode(byte[] encoded) {
-    require(encoded.length >= HEADER_BYTES, "write set is shorter than its header");
+  public static WriteSet decode(byte[] bytes) {
+    require(bytes.length >= HEADER_BYTES, "write set is shorter than its header");
+    byte[] encoded = bytes[0] == ImageReferences.VERSION ? ImageReferences.expand(bytes) : bytes;
     require(encoded[0] == FORMAT_VERSION, "write set of unknown format version " + encoded[0]);
     require((encoded[1] | encoded[2] | encoded[3]) == 0, "write set header is not clean");
     require(

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WriteSetTest {
@@ -31,6 +32,80 @@ class WriteSetTest {
       assertEquals(expected, operations(decoded), message);
       assertEquals(writeSet.digest(), decoded.digest(), message);
       assertArrayEquals(encoded, decoded.encode(), message);
+    }
+  }
+
+  /** An item, its change record and two index rows, which follow all items of the batch. */
+  private static WriteSet indexedPuts(Random random, int puts, int imageBytes) {
+    WriteSet writeSet = new WriteSet();
+    List<byte[]> images = Stream.generate(() -> exactly(random, imageBytes)).limit(puts).toList();
+    for (byte[] image : images) {
+      writeSet.put(ColumnFamily.ITEMS, exactly(random, 20), sealed(random, 27, image));
+      writeSet.put(ColumnFamily.CHANGES, exactly(random, 16), sealed(random, 64, image));
+    }
+    for (int row = 0; row < 2 * puts; row++) {
+      writeSet.delete(ColumnFamily.ITEMS, exactly(random, 30));
+      byte[] value = sealed(random, 27, images.get(row % puts));
+      writeSet.put(ColumnFamily.ITEMS, exactly(random, 30), value);
+    }
+    return writeSet;
+  }
+
+  private static byte[] sealed(Random random, int headerBytes, byte[] image) {
+    byte[] value = exactly(random, headerBytes + image.length + Integer.BYTES);
+    System.arraycopy(image, 0, value, headerBytes, image.length);
+    return value;
+  }
+
+  private static byte[] exactly(Random random, int length) {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  @Test
+  void referencesLeaveOneCopyOfEachImage() {
+    for (int imageBytes : List.of(128, 1_024, 409_600)) {
+      int puts = 8;
+      WriteSet writeSet = indexedPuts(new Random(imageBytes), puts, imageBytes);
+
+      byte[] encoded = writeSet.encodeWithReferences();
+
+      int saved = writeSet.byteSize() - encoded.length;
+      assertTrue(saved >= 3 * puts * (imageBytes - 12) - 4, imageBytes + " saved " + saved);
+      assertArrayEquals(writeSet.encode(), WriteSet.decode(encoded).encode());
+    }
+  }
+
+  @Test
+  void referencesRestoreValuesThatShareAnyPart() {
+    for (long seed = 0; seed < 500; seed++) {
+      Random random = new Random(seed);
+      WriteSet writeSet = randomWriteSet(random, new ArrayList<>());
+      byte[] common = seed % 5 == 0 ? new byte[600] : exactly(random, 600);
+      for (int put = random.nextInt(12); put > 0; put--) {
+        byte[] image = Arrays.copyOfRange(common, random.nextInt(600), 600);
+        byte[] value = sealed(random, random.nextInt(3), image);
+        value[random.nextInt(value.length)] ^= (byte) random.nextInt(2);
+        writeSet.put(ColumnFamily.ITEMS, image, value);
+      }
+
+      byte[] encoded = writeSet.encodeWithReferences();
+
+      assertTrue(encoded.length <= writeSet.byteSize(), "seed " + seed);
+      assertArrayEquals(writeSet.encode(), WriteSet.decode(encoded).encode(), "seed " + seed);
+    }
+  }
+
+  @Test
+  void refusesDamagedReferences() {
+    byte[] encoded = indexedPuts(new Random(1), 1, 200).encodeWithReferences();
+    for (int bit = 0; bit < encoded.length * 8; bit++) {
+      byte[] damaged = encoded.clone();
+      damaged[bit / 8] ^= (byte) (1 << (bit % 8));
+      byte[] cut = Arrays.copyOf(encoded, bit / 8);
+      assertThrows(IllegalArgumentException.class, () -> WriteSet.decode(damaged), "bit " + bit);
+      assertThrows(IllegalArgumentException.class, () -> WriteSet.decode(cut), "cut at " + bit);
     }
   }
 

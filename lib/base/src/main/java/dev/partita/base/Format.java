@@ -19,7 +19,8 @@ public enum Format {
   TABLE_OWNERS(9),
   VECTOR_INDEXES(10),
   SALTED_EVENT_IDS(11),
-  JOB_PARTS(12);
+  JOB_PARTS(12),
+  IMAGE_REFERENCES(13);
 
   /** The oldest that is read as it is. A directory of the one before is converted first. */
   public static final Format OLDEST_READABLE = CLUSTERS;

@@ -207,7 +207,12 @@ final class ClusterStatusCommand implements AdminCommand.Action {
       Activity.@Nullable SpaceShortage shortage) {
     ClusterVerdict verdict =
         ClusterVerdict.of(parts.catalog().membership(), replicas, shortage != null);
-    return SpaceVerdict.add(verdict, statuses.values(), shortage);
+    boolean isFinalizeDue =
+        statuses.values().stream()
+            .map(node -> node.place().newestFormat())
+            .allMatch(newest -> newest != null && newest > parts.catalog().format());
+    return SpaceVerdict.add(
+        isFinalizeDue ? verdict.withFinalizeDue() : verdict, statuses.values(), shortage);
   }
 
   private ClusterReport.Tolerance tolerance(

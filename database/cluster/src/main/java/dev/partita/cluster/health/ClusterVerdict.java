@@ -25,6 +25,8 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   /** A replica with less lag counts as caught up. An idle follower's lag is up to a heartbeat. */
   static final long CAUGHT_UP_MILLIS = 2_000;
 
+  private static final String MAY_STOP = "; one node at a time may be stopped";
+
   /**
    * What a node reports about one replica.
    *
@@ -106,6 +108,13 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
             : nextStep(down, isAvailable, hasQuorums));
   }
 
+  /** This verdict for a cluster whose nodes all read a newer format than it uses. */
+  public ClusterVerdict withFinalizeDue() {
+    return nextStep.equals("none" + MAY_STOP)
+        ? new ClusterVerdict(verdict, problems, "finalize, unless you may roll back" + MAY_STOP)
+        : this;
+  }
+
   private static boolean isDrained(Membership membership, NodeId id) {
     ClusterNode node = membership.find(id);
     return node != null
@@ -153,7 +162,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
     }
     return membership.members().size() < 3
         ? "add nodes: it takes three to tolerate the loss of one"
-        : "none; one node at a time may be stopped";
+        : "none" + MAY_STOP;
   }
 
   private static List<String> zoneProblems(

@@ -1,6 +1,7 @@
 package dev.partita.replication.ratis;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Format;
 import dev.partita.base.Invariant;
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.base.RandomSource;
@@ -62,6 +63,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -141,6 +143,7 @@ public final class RatisNode implements AutoCloseable {
         new NodeContext(
             settings,
             new AtomicReference<>(settings.budget()),
+            new AtomicReference<>(Format.OLDEST_RUNNING::number),
             retention,
             new Downloads(diskSpace, retention::lentBytes, clock),
             peers,
@@ -300,6 +303,11 @@ public final class RatisNode implements AutoCloseable {
   /** Sets the heap with which all logs together may retain more for lagging voters. */
   public void lendToLogs(long heapBytes) {
     context.retention().lend(heapBytes);
+  }
+
+  /** Follows the format that the cluster writes. Until then, entries have the oldest that runs. */
+  public void useFormat(IntSupplier format) {
+    context.currentFormat().set(format);
   }
 
   /** Overrides {@link LogBudget#copyBytesPerSecond}. It is asked for each piece of a snapshot. */

@@ -64,6 +64,10 @@ class FixtureGenerator {
         assertEquals(4, split.required("SplitPartitions").asInt());
       }
       SampleData data = new SampleData(nodes.client(0));
+      if (fixture.format() >= 13) {
+        data.createTable("texts");
+        nodes.client(0).call("PutItem", SampleData.longItemRequest("texts", 1));
+      }
       data.leaveIndexesBehind();
       if (fixture.scenario().killed) {
         data.leaveTransactionPrepared();

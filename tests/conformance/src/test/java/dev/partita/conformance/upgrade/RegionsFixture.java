@@ -57,6 +57,8 @@ record RegionsFixture(int format) {
       admin.post("iam/put-policy", "{'PolicyName':'all','Document':'" + ALLOW + "'}");
       admin.post("iam/attach-policy", "{'PolicyName':'all','UserName':'shop'}");
       key = admin.post("iam/create-key", "{'UserName':'shop'}");
+      // An open server refuses the Deny of the resource policy.
+      admin.post("iam/set-mode", "{'Mode':'warn'}");
       try (DynamoDbClient us = client(server.address(), Region.US_EAST_1, key);
           DynamoDbClient eu = client(server.address(), Region.EU_WEST_1, key)) {
         write(admin, us, eu);

@@ -67,6 +67,12 @@ record SampleData(JsonClient client) {
         """);
   }
 
+  /** Its image is long enough for a log entry to refer to it from the change record and index. */
+  static String longItemRequest(String table, int number) {
+    return "{'TableName':'%s','Item':{'p':{'S':'e%d'},'n':{'N':'%d'},'text':{'S':'%s'}}}"
+        .formatted(table, number, number, "long text ".repeat(30));
+  }
+
   private void createOrders() {
     create(
         "orders",

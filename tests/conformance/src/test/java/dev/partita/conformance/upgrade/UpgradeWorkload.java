@@ -43,9 +43,7 @@ final class UpgradeWorkload implements AutoCloseable {
     while (!stopped) {
       int round = rounds.get() + 1;
       send("TransactWriteItems", SampleData.depositRequest("balances", round));
-      send(
-          "PutItem",
-          "{'TableName':'events','Item':{'p':{'S':'e%d'},'n':{'N':'%d'}}}".formatted(round, round));
+      send("PutItem", SampleData.longItemRequest("events", round));
       rounds.set(round);
       LockSupport.parkNanos(PAUSE.toNanos());
     }

@@ -116,7 +116,8 @@ public final class EntryPipeline {
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.DISK_FULL));
       return;
     }
-    PendingEntry pending = new PendingEntry(entry, callback, term, node.clock().monotonicNanos());
+    PendingEntry pending =
+        new PendingEntry(entry, node.format(), callback, term, node.clock().monotonicNanos());
     if (!inFlight.add(pending, previous)) {
       callback.appended(new AppendOutcome.NotAppended(AppendOutcome.Reason.NOT_LEADER));
     } else if (replica.applying.isHeldByCurrentThread()) {

@@ -22,12 +22,12 @@ final class PendingEntry {
    *
    * @param term of Raft's, under which it was evaluated
    */
-  PendingEntry(LogEntry entry, AppendCallback callback, long term, long nowNanos) {
+  PendingEntry(LogEntry entry, int format, AppendCallback callback, long term, long nowNanos) {
     this.entry = entry;
     this.callback = callback;
     this.term = term;
     this.sentAtNanos = nowNanos;
-    for (ByteString message : LogMessage.of(entry)) {
+    for (ByteString message : LogMessage.of(entry, format)) {
       Proposal proposal = new Proposal(term, message);
       if (!proposals.isEmpty()) {
         proposal.follow(proposals.getLast().state());

@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -24,6 +25,7 @@ import org.apache.ratis.protocol.RaftGroupId;
  * What the logs of a node share.
  *
  * @param currentBudget that of the settings, until it is changed
+ * @param currentFormat that which the cluster writes
  * @param directory where the stores lie
  * @param storeOpener opens the store in a directory
  * @param properties Ratis's options, for what asks other nodes
@@ -39,6 +41,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 public record NodeContext(
     NodeSettings settings,
     AtomicReference<LogBudget> currentBudget,
+    AtomicReference<IntSupplier> currentFormat,
     LogRetention retention,
     Downloads downloads,
     Peers peers,
@@ -69,6 +72,10 @@ public record NodeContext(
 
   public LogBudget budget() {
     return currentBudget.getAcquire();
+  }
+
+  public int format() {
+    return currentFormat.getAcquire().getAsInt();
   }
 
   /** What Raft calls a group. */

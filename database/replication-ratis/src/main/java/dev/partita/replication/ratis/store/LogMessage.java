@@ -1,5 +1,6 @@
 package dev.partita.replication.ratis.store;
 
+import dev.partita.base.Format;
 import dev.partita.replication.BatchId;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.LogPosition;
@@ -50,9 +51,12 @@ public sealed interface LogMessage {
     return ByteString.copyFrom(new byte[] {FAREWELL});
   }
 
-  /** The messages of an entry, in order. */
-  static List<ByteString> of(LogEntry entry) {
-    byte[] writeSet = entry.writeSet().encode();
+  /** The messages of an entry, in order, for a cluster that writes {@code format}. */
+  static List<ByteString> of(LogEntry entry, int format) {
+    byte[] writeSet =
+        format >= Format.IMAGE_REFERENCES.number()
+            ? entry.writeSet().encodeWithReferences()
+            : entry.writeSet().encode();
     List<ByteString> messages = new ArrayList<>();
     int offset = 0;
     for (; writeSet.length - offset > PIECE_BYTES_MAX; offset += PIECE_BYTES_MAX) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.partita.base.Clock;
+import dev.partita.base.Format;
 import dev.partita.replication.BatchId;
 import dev.partita.replication.LogEntry;
 import dev.partita.replication.ratis.Tampering;
@@ -58,7 +59,8 @@ class VerifiedReplayTest {
     WriteSet writeSet = new WriteSet();
     writeSet.put(ColumnFamily.ITEMS, ("batch" + batch).getBytes(UTF_8), new byte[bytes]);
     return LogMessage.of(
-        new LogEntry(epoch, batch, new BatchId(id, batch), batch, writeSet, false));
+        new LogEntry(epoch, batch, new BatchId(id, batch), batch, writeSet, false),
+        Format.NEWEST.number());
   }
 
   private static LogEntryProto entry(long term, long index, long batch) {

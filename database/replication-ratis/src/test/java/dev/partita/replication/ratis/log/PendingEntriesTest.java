@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.partita.base.Format;
 import dev.partita.base.InvariantBrokenException;
 import dev.partita.replication.LogPosition;
 import dev.partita.replication.ratis.TestCluster;
@@ -20,7 +21,11 @@ class PendingEntriesTest {
 
   private static PendingEntry after(LogPosition last, long term) {
     return new PendingEntry(
-        TestCluster.after(last, term, new byte[1], new byte[1]), _ -> {}, term, 0);
+        TestCluster.after(last, term, new byte[1], new byte[1]),
+        Format.NEWEST.number(),
+        _ -> {},
+        term,
+        0);
   }
 
   private static boolean isAdmitted(PendingEntry entry) {
