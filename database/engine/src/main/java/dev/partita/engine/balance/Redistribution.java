@@ -231,7 +231,11 @@ final class Redistribution {
   /** How much is left and for how long, for operators. */
   String progress(List<MoveProgress> moves, long nowMillis) {
     if (plan == null) {
-      return "the nodes have changed; their shares are being planned";
+      long running =
+          moves.stream().mapToLong(one -> Math.max(0, one.bytesTotal() - one.bytesCopied())).sum();
+      return running == 0
+          ? "the nodes have changed; their shares are being planned"
+          : "the nodes have changed; at least %s left to move".formatted(Dimension.size(running));
     }
     long left = plan.quotas.bytesLeft();
     for (MoveProgress move : moves) {

@@ -12,10 +12,13 @@ import dev.partita.engine.membership.ClusterNode;
 import dev.partita.engine.membership.GroupStatus;
 import dev.partita.engine.membership.PlacementPlan;
 import dev.partita.engine.move.MoveEnding.Result;
+import dev.partita.engine.move.MoveProgress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -168,7 +171,7 @@ class RedistributionTest {
     BalanceStatus status = cluster.balancer.status();
     assertEquals(State.BALANCING, status.state());
     assertTrue(
-        status.detail().matches("the nodes have changed; 360\\.\\d MiB left to move, about \\d+ s"),
+        status.detail().matches("the nodes have changed; 360\\.\\d MiB left to move, about 12 s"),
         status.detail());
     endAllMoves(cluster);
     for (String request : List.of("move 1>2", "move 1>3", "move 1>4")) {
@@ -195,6 +198,34 @@ class RedistributionTest {
     assertEquals(
         8, cluster.table().partitions().stream().filter(one -> one.group().value() == 1).count());
     endAllMoves(cluster);
+  }
+
+  /** As under a new metadata leader, which plans again only when those moves have ended. */
+  @Test
+  void movesWithoutAPlanStillShowWhatIsLeft() {
+    ReportingCluster cluster = joined();
+    cluster.pass(8);
+    MoveProgress move = cluster.moves.getFirst();
+    MoveProgress running =
+        new MoveProgress(
+            move.tableName(),
+            null,
+            move.mapId(),
+            move.partition(),
+            move.child(),
+            move.source(),
+            move.target(),
+            move.phase(),
+            10 << 20,
+            30 << 20);
+    Redistribution unplanned =
+        new Redistribution(BalanceSettings.DEFAULT, new AtomicReference<>(Set.of()));
+
+    assertEquals(
+        "the nodes have changed; their shares are being planned", unplanned.progress(List.of(), 0));
+    assertEquals(
+        "the nodes have changed; at least 40.0 MiB left to move",
+        unplanned.progress(List.of(running, running), 0));
   }
 
   @Test
