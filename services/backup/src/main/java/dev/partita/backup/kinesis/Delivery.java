@@ -299,23 +299,18 @@ final class Delivery implements Workers.Step {
   private long end(
       TableDescriptor table, Destination destination, Status status, @Nullable String description)
       throws IOException {
-    if (table.status() != TableStatus.DELETING) {
-      Destination.Ended ended =
-          new Destination.Ended(
-              destination.streamArn(), status, description, engine.serviceClock().wallMillis());
-      Records<Destination.Ended> records = Destination.Ended.records(engine);
-      try {
-        if (!records.insert(table.uuid(), ended)) {
-          records.update(table.uuid(), _ -> ended);
-        }
-      } catch (IOException failed) {
-        // A full disk rejects this write, and unsubscribing frees space.
-        LOGGER.warn(
-            "Failed to record that {} is {}: {}",
-            destination.streamArn(),
-            status,
-            failed.toString());
+    Destination.Ended ended =
+        new Destination.Ended(
+            destination.streamArn(), status, description, engine.serviceClock().wallMillis());
+    Records<Destination.Ended> records = Destination.Ended.records(engine);
+    try {
+      if (!records.insert(table.uuid(), ended)) {
+        records.update(table.uuid(), _ -> ended);
       }
+    } catch (IOException failed) {
+      // A full disk rejects this write, and unsubscribing frees space.
+      LOGGER.warn(
+          "Failed to record that {} is {}: {}", destination.streamArn(), status, failed.toString());
     }
     feed.unsubscribe(id);
     return Workers.DONE;
