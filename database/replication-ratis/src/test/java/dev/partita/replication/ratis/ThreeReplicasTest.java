@@ -24,7 +24,8 @@ class ThreeReplicasTest extends ReplicationLogContract {
 
   @BeforeEach
   void open() {
-    cluster = new TestCluster(3, directory);
+    // The contract assumes one leader, which a pause of this JVM must not depose.
+    cluster = new TestCluster(3, directory, TestNode.BUDGET, 3_000);
     leader = cluster.leader();
   }
 

@@ -15,6 +15,7 @@ import dev.partita.replication.ratis.config.LogBudget;
 import dev.partita.replication.ratis.integrity.Fault;
 import dev.partita.replication.ratis.node.RaftFiles;
 import dev.partita.storage.StorageException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,14 +78,19 @@ class RepairTest {
     return (cluster.leaderIndex() + 1) % 3;
   }
 
-  private Path largest(int node, String pattern) throws IOException {
+  /** The node may be running, and deleting files. */
+  private Path largest(int node, String pattern) {
     Path root = cluster.directory(node);
-    try (Stream<Path> files = Files.walk(root)) {
-      return files
-          .filter(file -> root.relativize(file).toString().matches(pattern))
-          .max(Comparator.comparingLong(file -> file.toFile().length()))
-          .orElseThrow();
-    }
+    return files(root.toFile())
+        .filter(file -> root.relativize(file.toPath()).toString().matches(pattern))
+        .max(Comparator.comparingLong(File::length))
+        .orElseThrow()
+        .toPath();
+  }
+
+  private static Stream<File> files(File file) {
+    File[] children = file.listFiles();
+    return children == null ? Stream.of(file) : Stream.of(children).flatMap(RepairTest::files);
   }
 
   private static void flip(Path file) throws IOException {
