@@ -36,6 +36,9 @@ final class Exchange implements Responder {
   /** The text is written in chunks, which are then joined. */
   private static final int RENDERING_COPIES = 2;
 
+  /** What a renderer may use beyond those copies before it reserves more. */
+  private static final long RENDERING_SLACK_BYTES = 8 << 20;
+
   /** Replaces the source of a response after rendering, because the source may be large. */
   private static final ResponseSource RENDERED = HttpResponse.empty(204);
 
@@ -364,7 +367,8 @@ final class Exchange implements Responder {
         : connection
             .loop()
             .sharedBudget()
-            .render(RENDERING_COPIES * responseBytes, () -> finish(produce()));
+            .render(
+                RENDERING_SLACK_BYTES + RENDERING_COPIES * responseBytes, () -> finish(produce()));
   }
 
   private PreparedResponse finish(HttpResponse response) {

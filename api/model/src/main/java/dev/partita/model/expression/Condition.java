@@ -28,12 +28,14 @@ public sealed interface Condition
    * @throws ExpressionException if the evaluation takes too long
    */
   default boolean matches(Item item) {
-    return holds(new EvaluatedItem(item));
+    return matches(item, new EvaluationCost());
   }
 
   /** Like the method above. Adds the evaluated bytes to {@code cost}. */
   default boolean matches(Item item, EvaluationCost cost) {
-    return holds(new EvaluatedItem(item, cost));
+    try (var _ = DecodeMemory.reserve(item)) {
+      return holds(new EvaluatedItem(item, cost));
+    }
   }
 
   /** Evaluates the condition as a part of a larger one. */

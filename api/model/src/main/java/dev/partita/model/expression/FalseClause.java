@@ -24,10 +24,12 @@ public record FalseClause(Condition clause, List<Reading> readings) {
    * @throws ExpressionException if evaluating all clauses takes too long
    */
   public static List<FalseClause> of(Condition condition, Item item) {
-    EvaluatedItem evaluated = new EvaluatedItem(item);
-    List<Condition> clauses = new ArrayList<>();
-    collect(condition, true, evaluated, clauses);
-    return clauses.stream().map(clause -> read(clause, evaluated)).toList();
+    try (var _ = DecodeMemory.reserve(item)) {
+      EvaluatedItem evaluated = new EvaluatedItem(item);
+      List<Condition> clauses = new ArrayList<>();
+      collect(condition, true, evaluated, clauses);
+      return clauses.stream().map(clause -> read(clause, evaluated)).toList();
+    }
   }
 
   /** Returns whether the condition has the {@code wanted} result; otherwise adds the causes. */

@@ -111,29 +111,33 @@ public final class Projection {
   }
 
   private static Item select(List<Column> columns, Item item) {
-    Map<String, AttributeValue> kept = LinkedHashMap.newLinkedHashMap(columns.size());
-    Item source = forLookups(item, columns.size());
-    for (Column column : columns) {
-      AttributeValue value = column.path().find(source);
-      if (value != null) {
-        kept.put(column.name(), value);
+    try (var _ = DecodeMemory.reserve(item)) {
+      Map<String, AttributeValue> kept = LinkedHashMap.newLinkedHashMap(columns.size());
+      Item source = forLookups(item, columns.size());
+      for (Column column : columns) {
+        AttributeValue value = column.path().find(source);
+        if (value != null) {
+          kept.put(column.name(), value);
+        }
       }
+      return Item.of(kept).compact();
     }
-    return Item.of(kept).compact();
   }
 
   /** The parts of {@code item} at the leaves of {@code tree}. */
   static <T> Item project(PathTree<T> tree, Item item) {
-    Map<String, AttributeValue> kept = LinkedHashMap.newLinkedHashMap(tree.names().size());
-    Item source = forLookups(item, tree.names().size());
-    for (Map.Entry<String, PathTree<T>> child : tree.names().entrySet()) {
-      AttributeValue value = source.get(child.getKey());
-      AttributeValue part = value == null ? null : part(child.getValue(), value);
-      if (part != null) {
-        kept.put(child.getKey(), part);
+    try (var _ = DecodeMemory.reserve(item)) {
+      Map<String, AttributeValue> kept = LinkedHashMap.newLinkedHashMap(tree.names().size());
+      Item source = forLookups(item, tree.names().size());
+      for (Map.Entry<String, PathTree<T>> child : tree.names().entrySet()) {
+        AttributeValue value = source.get(child.getKey());
+        AttributeValue part = value == null ? null : part(child.getValue(), value);
+        if (part != null) {
+          kept.put(child.getKey(), part);
+        }
       }
+      return Item.of(kept).compact();
     }
-    return Item.of(kept).compact();
   }
 
   /** Each lookup walks an encoded item. Decoding it once costs more only for few lookups. */

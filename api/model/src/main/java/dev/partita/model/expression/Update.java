@@ -130,13 +130,15 @@ public final class Update {
    */
   public Item apply(@Nullable Item old, Item key) {
     Item before = old == null ? Item.EMPTY : old;
-    Map<String, AttributeValue> kept = (old == null ? key : old).attributes();
-    Map<String, AttributeValue> after =
-        LinkedHashMap.newLinkedHashMap(kept.size() + tree.names().size());
-    after.putAll(kept);
-    Change change = new Change(new EvaluatedItem(before), old == null);
-    change.entries(tree.names(), after);
-    return Item.of(after).compact();
+    try (var _ = DecodeMemory.reserve(before)) {
+      Map<String, AttributeValue> kept = (old == null ? key : old).attributes();
+      Map<String, AttributeValue> after =
+          LinkedHashMap.newLinkedHashMap(kept.size() + tree.names().size());
+      after.putAll(kept);
+      Change change = new Change(new EvaluatedItem(before), old == null);
+      change.entries(tree.names(), after);
+      return Item.of(after).compact();
+    }
   }
 
   /**

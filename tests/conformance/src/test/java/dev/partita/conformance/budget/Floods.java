@@ -33,6 +33,7 @@ final class Floods implements AutoCloseable {
   private static final int ATTEMPTS_MAX = 100;
 
   private final ServerProcess server;
+  private final boolean measuresMemory;
   private final ExecutorService clients = Executors.newCachedThreadPool();
   private final Set<String> faults = new TreeSet<>();
   private ContainerMemory peak = new ContainerMemory(0, 0);
@@ -40,8 +41,10 @@ final class Floods implements AutoCloseable {
   /** A request of about {@code bytes}. */
   record Flood(String name, Probe probe, int bytes) {}
 
-  Floods(ServerProcess server) {
+  /** Measuring memory reads the kernel's table of sockets, and takes almost half a processor. */
+  Floods(ServerProcess server, boolean measuresMemory) {
     this.server = server;
+    this.measuresMemory = measuresMemory;
   }
 
   /** Divides the connections among the requests. One that is always refused is then sent alone. */
@@ -55,13 +58,14 @@ final class Floods implements AutoCloseable {
               .map(probe -> clients.submit(probe::send))
               .toList());
     }
-    while (!sent.values().stream().flatMap(List::stream).allMatch(Future::isDone)) {
+    String names = all.stream().map(Flood::name).toList().toString();
+    while (measuresMemory
+        && !sent.values().stream().flatMap(List::stream).allMatch(Future::isDone)) {
       ContainerMemory now;
       try {
         now = ContainerMemory.of(server);
       } catch (AssertionError exited) {
-        throw new AssertionError(
-            "the server ended at " + all.stream().map(Flood::name).toList(), exited);
+        throw new AssertionError("the server ended at " + names, exited);
       }
       peak = now.bytes() > peak.bytes() ? now : peak;
       Patience.pause();
@@ -78,6 +82,7 @@ final class Floods implements AutoCloseable {
         faults.add(entry.getKey().name);
       }
     }
+    assertAlive(names);
   }
 
   /** An idle server must decide: it may not ask for a retry forever. */
@@ -101,11 +106,11 @@ final class Floods implements AutoCloseable {
   void assertSurvived() {
     assertAlive("the end");
     assertEquals(Set.of(), faults, "internal errors");
-    System.out.println("the peak of memory: " + peak);
   }
 
   /** The most memory that a container would have been charged for. */
   ContainerMemory peak() {
+    assertTrue(peak.bytes() > 0, "memory was not measured");
     return peak;
   }
 

@@ -58,6 +58,7 @@ class RouteBudgetsTest {
 
   private ServerProcess server;
   private Floods floods;
+  private boolean measuresMemory;
 
   @AfterEach
   void stop() {
@@ -82,8 +83,10 @@ class RouteBudgetsTest {
   @ValueSource(ints = {512, 1_024})
   @Tag("long")
   void residentMemoryAndSocketQueuesStayWithinMemory(int mebibytes) throws Exception {
+    measuresMemory = true;
     sendToEveryRoute(
         mebibytes, new Random(Seeds.ofCommit("RouteBudgetsTest")), List.of(1, FRACTION));
+    System.out.println("the peak of memory: " + floods.peak());
     assertTrue(floods.peak().bytes() <= (long) mebibytes << 20, floods.peak()::toString);
   }
 
@@ -106,7 +109,7 @@ class RouteBudgetsTest {
     List<String> all = new ArrayList<>(List.of("--memory", mebibytes + "M"));
     all.addAll(List.of(options));
     server = ServerProcess.start(Installation.in(directory.resolve("partita")).start(4_096, all));
-    floods = new Floods(server);
+    floods = new Floods(server, measuresMemory);
   }
 
   private static List<Route> routes(NodeConfiguration.Builder builder) throws IOException {
