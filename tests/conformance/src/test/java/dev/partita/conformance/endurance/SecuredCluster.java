@@ -44,7 +44,10 @@ final class SecuredCluster implements AutoCloseable {
   /** With the default, a quarter of the machine, caches would fill for hours and hide a leak. */
   static final int MEBIBYTES = 512;
 
-  private static final int ELECTION_MILLIS = 3_000;
+  /** On a starved machine, a sample's full collection outlasts the default of 1,000. */
+  private static final int ELECTION_MILLIS =
+      Integer.getInteger("partita.endurance.election-millis", 3_000);
+
   private static final int OPEN_FILES_MAX = 4_096;
   private static final String ADMINISTRATOR = "node0/administrator.credentials";
   private static final String OPTIONS =
@@ -89,7 +92,6 @@ final class SecuredCluster implements AutoCloseable {
       environment.put("PARTITA_NODES", peers);
       environment.put("PARTITA_CERTIFICATES", directory.toString());
       environment.put("PARTITA_MEMORY", MEBIBYTES + "M");
-      // A sample's full collection stops a node, which must not cause an election.
       environment.put("PARTITA_JAVA_OPTIONS", "-Dpartita.test.election-millis=" + ELECTION_MILLIS);
       nodes.add(ServerProcess.launch(command));
     }
