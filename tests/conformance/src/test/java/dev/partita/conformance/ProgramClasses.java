@@ -140,7 +140,8 @@ public final class ProgramClasses {
 
   /** A module's classes instead of its jar, so that mvn verify and mvn test share the archive. */
   private static Path unpacked(Path entry) {
-    Path classes = entry.resolveSibling("classes");
+    Path classes =
+        entry.resolveSibling(entry.toString().endsWith("-tests.jar") ? "test-classes" : "classes");
     return entry.toString().endsWith(".jar") && Files.isDirectory(classes) ? classes : entry;
   }
 
