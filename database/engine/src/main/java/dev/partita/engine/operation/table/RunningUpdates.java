@@ -22,7 +22,15 @@ public final class RunningUpdates {
   private final RequestRouter router;
 
   /** By table name; has little more than the tables that are UPDATING. */
-  private final Map<String, Change> running = new ConcurrentHashMap<>();
+  private final Map<String, Started> running = new ConcurrentHashMap<>();
+
+  /** A change of the table's descriptor at {@code version}. */
+  private record Started(Change change, long version) {
+    /** Until the change is stored, the table is not UPDATING yet. */
+    boolean hasEnded(@Nullable TableDescriptor table) {
+      return table == null || (table.version() != version && !isUpdating(table));
+    }
+  }
 
   private enum Change {
     THROUGHPUT,
@@ -57,13 +65,18 @@ public final class RunningUpdates {
   }
 
   /** Records the request that makes its table UPDATING. */
-  void start(UpdateTableRequest request) {
-    running.keySet().removeIf(name -> !isUpdating(router.find(name)));
-    running.put(request.tableName(), changeOf(request));
+  void start(TableDescriptor table, UpdateTableRequest request) {
+    running.entrySet().removeIf(entry -> entry.getValue().hasEnded(router.find(entry.getKey())));
+    running.put(table.name(), new Started(changeOf(request), table.version()));
   }
 
-  private static boolean isUpdating(@Nullable TableDescriptor table) {
-    return table != null && table.status() == TableStatus.UPDATING;
+  private Change runningOn(TableDescriptor table) {
+    Started started = running.get(table.name());
+    return started == null ? Change.INDEPENDENT : started.change();
+  }
+
+  private static boolean isUpdating(TableDescriptor table) {
+    return table.status() == TableStatus.UPDATING;
   }
 
   /**
@@ -87,7 +100,7 @@ public final class RunningUpdates {
       }
     }
     throw ExistingTables.inUse(
-        switch (running.getOrDefault(table.name(), Change.INDEPENDENT)) {
+        switch (runningOn(table)) {
           case THROUGHPUT -> duringThroughputChange(table, asked);
           case STREAM -> duringStreamChange(table, asked);
           case CLASS -> duringClassChange(table, asked);
@@ -105,7 +118,7 @@ public final class RunningUpdates {
     }
     if (isUpdating(table)) {
       throw ExistingTables.inUse(
-          running.get(table.name()) == Change.STREAM
+          runningOn(table) == Change.STREAM
               ? "Cannot delete table while stream is being enabled/disabled."
               : general(table));
     }

@@ -169,7 +169,7 @@ public final class UpdateTable implements Operation<UpdateTableRequest> {
         changesNothing ? table : changed(table, request, indexUpdates, maker, now);
     quotas.check(table, changed);
     if (changed.status() != table.status()) {
-      updates.start(request);
+      updates.start(table, request);
     }
     return new TableChange(
         changed, new ChangeResponses(descriptions).updated(table, changed, request, counts, now));
