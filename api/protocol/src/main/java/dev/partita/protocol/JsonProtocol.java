@@ -4,6 +4,7 @@ import dev.partita.base.ServerFault;
 import dev.partita.base.memory.MemoryBudget;
 import dev.partita.base.memory.MemoryMeter;
 import dev.partita.base.memory.MemoryRefusedException;
+import dev.partita.base.memory.RenderingAllowance;
 import dev.partita.model.api.ApiCallback;
 import dev.partita.model.api.ApiError;
 import dev.partita.model.api.ApiException;
@@ -52,11 +53,6 @@ public final class JsonProtocol implements WireHandler {
 
   /** A single item is always rendered, since it may be the result of a write. */
   private static final long UNMETERED_BYTES_MAX = 512 << 10;
-
-  /** The receiver of a response allows for this much while it is rendered. */
-  private static final long UNCHARGED_TEXT_BYTES = 8 << 20;
-
-  private static final int UNCHARGED_COPIES = 2;
 
   /** The largest batch. Only the items of a cancelled transaction can be more. */
   private static final long UNCHARGED_ITEM_BYTES_MAX = 16 << 20;
@@ -321,9 +317,7 @@ public final class JsonProtocol implements WireHandler {
       return retained <= UNMETERED_BYTES_MAX
           ? _ -> {}
           : new MemoryMeter(
-                  callback,
-                  UNCHARGED_TEXT_BYTES
-                      + UNCHARGED_COPIES * Math.min(retained, UNCHARGED_ITEM_BYTES_MAX))
+                  callback, RenderingAllowance.bytes(Math.min(retained, UNCHARGED_ITEM_BYTES_MAX)))
               ::add;
     }
 

@@ -1,6 +1,7 @@
 package dev.partita.http;
 
 import dev.partita.base.ServerFault;
+import dev.partita.base.memory.RenderingAllowance;
 import dev.partita.base.thread.BulkThread;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -32,12 +33,6 @@ final class Exchange implements Responder {
 
   /** The number of threads limits the memory for rendering responses up to this size. */
   private static final long UNCHARGED_RENDERING_BYTES_MAX = 2 << 20;
-
-  /** The text is written in chunks, which are then joined. */
-  private static final int RENDERING_COPIES = 2;
-
-  /** What a renderer may use beyond those copies before it reserves more. */
-  private static final long RENDERING_SLACK_BYTES = 8 << 20;
 
   /** Replaces the source of a response after rendering, because the source may be large. */
   private static final ResponseSource RENDERED = HttpResponse.empty(204);
@@ -367,8 +362,7 @@ final class Exchange implements Responder {
         : connection
             .loop()
             .sharedBudget()
-            .render(
-                RENDERING_SLACK_BYTES + RENDERING_COPIES * responseBytes, () -> finish(produce()));
+            .render(RenderingAllowance.bytes(responseBytes), () -> finish(produce()));
   }
 
   private PreparedResponse finish(HttpResponse response) {
