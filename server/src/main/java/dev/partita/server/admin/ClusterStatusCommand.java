@@ -205,14 +205,13 @@ final class ClusterStatusCommand implements AdminCommand.Action {
       Map<NodeId, Map<Integer, ClusterVerdict.Replica>> replicas,
       Map<NodeId, NodeStatus> statuses,
       Activity.@Nullable SpaceShortage shortage) {
-    ClusterVerdict verdict =
-        ClusterVerdict.of(parts.catalog().membership(), replicas, shortage != null);
     boolean isFinalizeDue =
         statuses.values().stream()
             .map(node -> node.place().newestFormat())
             .allMatch(newest -> newest != null && newest > parts.catalog().format());
-    return SpaceVerdict.add(
-        isFinalizeDue ? verdict.withFinalizeDue() : verdict, statuses.values(), shortage);
+    ClusterVerdict verdict =
+        ClusterVerdict.of(parts.catalog().membership(), replicas, shortage != null, isFinalizeDue);
+    return SpaceVerdict.add(verdict, statuses.values(), shortage);
   }
 
   private ClusterReport.Tolerance tolerance(

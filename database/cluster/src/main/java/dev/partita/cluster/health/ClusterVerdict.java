@@ -25,8 +25,6 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   /** A replica with less lag counts as caught up. An idle follower's lag is up to a heartbeat. */
   static final long CAUGHT_UP_MILLIS = 2_000;
 
-  private static final String MAY_STOP = "; one node at a time may be stopped";
-
   /**
    * What a node reports about one replica.
    *
@@ -38,9 +36,14 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
   /**
    * Judges the replicas, by node and group, of the nodes that responded. While disks hold placement
    * back, no further moves are expected.
+   *
+   * @param isFinalizeDue whether all nodes read a newer format than the cluster uses
    */
   public static ClusterVerdict of(
-      Membership membership, Map<NodeId, Map<Integer, Replica>> reports, boolean isShortOfSpace) {
+      Membership membership,
+      Map<NodeId, Map<Integer, Replica>> reports,
+      boolean isShortOfSpace,
+      boolean isFinalizeDue) {
     List<String> problems = new ArrayList<>();
     List<String> down =
         membership.members().stream()
@@ -96,7 +99,8 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
           });
     }
     if (problems.isEmpty()) {
-      return ofPlacements(membership, placements, isShortOfSpace ? "limits" : "replica limit");
+      return ofPlacements(
+          membership, placements, isShortOfSpace ? "limits" : "replica limit", isFinalizeDue);
     }
     return new ClusterVerdict(
         isAvailable ? "degraded" : "unavailable",
@@ -106,13 +110,6 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
                 && isDrained(membership, new NodeId(down.getFirst()))
             ? "run 'partita cluster remove %s', or start it again".formatted(down.getFirst())
             : nextStep(down, isAvailable, hasQuorums));
-  }
-
-  /** This verdict for a cluster whose nodes all read a newer format than it uses. */
-  public ClusterVerdict withFinalizeDue() {
-    return nextStep.equals("none" + MAY_STOP)
-        ? new ClusterVerdict(verdict, problems, "finalize, unless you may roll back" + MAY_STOP)
-        : this;
   }
 
   private static boolean isDrained(Membership membership, NodeId id) {
@@ -125,7 +122,10 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
 
   /** The verdict if every replica is where it is placed: the placements may still lack some. */
   private static ClusterVerdict ofPlacements(
-      Membership membership, Map<Integer, Placement> placements, String limit) {
+      Membership membership,
+      Map<Integer, Placement> placements,
+      String limit,
+      boolean isFinalizeDue) {
     long active =
         membership.members().stream()
             .filter(node -> node.state() == ClusterNode.State.ACTIVE)
@@ -148,10 +148,12 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
       return new ClusterVerdict(
           "degraded", zoneProblems, "add a node in a zone that is full, or retire groups");
     }
-    return new ClusterVerdict("healthy", problems, nextStepIfHealthy(membership, active));
+    return new ClusterVerdict(
+        "healthy", problems, nextStepIfHealthy(membership, active, isFinalizeDue));
   }
 
-  private static String nextStepIfHealthy(Membership membership, long active) {
+  private static String nextStepIfHealthy(
+      Membership membership, long active, boolean isFinalizeDue) {
     for (ClusterNode node : membership.members()) {
       if (active < 3
           && node.state() == ClusterNode.State.DRAINING
@@ -160,9 +162,11 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
             .formatted(node.id());
       }
     }
-    return membership.members().size() < 3
-        ? "add nodes: it takes three to tolerate the loss of one"
-        : "none" + MAY_STOP;
+    if (membership.members().size() < 3) {
+      return "add nodes: it takes three to tolerate the loss of one";
+    }
+    return (isFinalizeDue ? "finalize, unless you may roll back" : "none")
+        + "; one node at a time may be stopped";
   }
 
   private static List<String> zoneProblems(

@@ -40,7 +40,9 @@ class ClusterVerdictTest {
       }
       reports.put(node, replicas);
     }
-    return ClusterVerdict.of(membership, reports, /* isShortOfSpace= */ false).verdict();
+    return ClusterVerdict.of(
+            membership, reports, /* isShortOfSpace= */ false, /* isFinalizeDue= */ false)
+        .verdict();
   }
 
   @Test
@@ -59,7 +61,8 @@ class ClusterVerdictTest {
       Replica ofThree = new Replica(leads, true, 3, 0, null);
       reports.put(node, Map.of(0, ofThree, 1, ofThree, 2, new Replica(leads, true, 2, 0, null)));
     }
-    ClusterVerdict verdict = ClusterVerdict.of(full, reports, /* isShortOfSpace= */ false);
+    ClusterVerdict verdict =
+        ClusterVerdict.of(full, reports, /* isShortOfSpace= */ false, /* isFinalizeDue= */ false);
     assertEquals("degraded", verdict.verdict());
     assertEquals(
         List.of("group 2 has only 2 replicas: the other nodes are at their replica limit"),
@@ -93,7 +96,10 @@ class ClusterVerdictTest {
     assertEquals(
         "run 'partita cluster remove d', or start it again",
         ClusterVerdict.of(
-                withSecondGroup(State.READY).with(drained), reports, /* isShortOfSpace= */ false)
+                withSecondGroup(State.READY).with(drained),
+                reports,
+                /* isShortOfSpace= */ false,
+                /* isFinalizeDue= */ false)
             .nextStep());
   }
 
@@ -109,6 +115,11 @@ class ClusterVerdictTest {
         new ClusterNode(new NodeId("c"), 1, 1, "c", "h", 1, ClusterNode.State.DRAINING);
     assertEquals(
         "add a node, or run 'partita cluster keep c': no node can take its replicas",
-        ClusterVerdict.of(three.with(draining), reports, /* isShortOfSpace= */ false).nextStep());
+        ClusterVerdict.of(
+                three.with(draining),
+                reports,
+                /* isShortOfSpace= */ false,
+                /* isFinalizeDue= */ false)
+            .nextStep());
   }
 }

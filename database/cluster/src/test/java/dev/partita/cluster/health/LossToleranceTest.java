@@ -74,7 +74,10 @@ class LossToleranceTest {
     run("a1 a2 b1", "a1 a2 b1", "b1 a1 a2");
     assertEquals("the loss of any one node, but not of zone a", survives());
     assertEquals(
-        "healthy", ClusterVerdict.of(membership, reports, /* isShortOfSpace= */ false).verdict());
+        "healthy",
+        ClusterVerdict.of(
+                membership, reports, /* isShortOfSpace= */ false, /* isFinalizeDue= */ false)
+            .verdict());
   }
 
   @Test
@@ -82,7 +85,9 @@ class LossToleranceTest {
     run("a1 a2 b1 c1", "c1 a1 b1", "a2 b1 c1", "b1 a1 a2");
     membership =
         membership.with(Objects.requireNonNull(membership.find(new NodeId("c1"))).limitedTo(1));
-    ClusterVerdict verdict = ClusterVerdict.of(membership, reports, /* isShortOfSpace= */ false);
+    ClusterVerdict verdict =
+        ClusterVerdict.of(
+            membership, reports, /* isShortOfSpace= */ false, /* isFinalizeDue= */ false);
     assertEquals("degraded", verdict.verdict());
     assertEquals(
         List.of("group 2 depends on zone a: the nodes of other zones are at their replica limit"),
