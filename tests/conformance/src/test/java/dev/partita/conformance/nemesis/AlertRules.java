@@ -18,7 +18,7 @@ final class AlertRules {
   /** The alerts that explain failing requests. Others may still fire for an earlier fault. */
   private static final String OF_OUTAGES =
       "Partita(NodeDown|NoLeader|Errors|DiskFull|ReplicaFenced|ReplicaBehind|WritesStalled"
-          + "|NodesDisconnected|DeletionPaused)";
+          + "|NodesDisconnected|DeletionPaused|DeletionHeld)";
 
   private static final Path RULES =
       Path.of("../../deploy/prometheus/alerts.yml").toAbsolutePath().normalize();
