@@ -45,12 +45,7 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
       boolean isShortOfSpace,
       boolean isFinalizeDue) {
     List<String> problems = new ArrayList<>();
-    List<String> down =
-        membership.members().stream()
-            .map(ClusterNode::id)
-            .filter(id -> !reports.containsKey(id))
-            .map(NodeId::text)
-            .toList();
+    List<String> down = downNodes(membership, reports.keySet());
     down.forEach(node -> problems.add("node " + node + " does not respond"));
     boolean isAvailable = true;
     boolean hasQuorums = true;
@@ -110,6 +105,14 @@ public record ClusterVerdict(String verdict, List<String> problems, String nextS
                 && isDrained(membership, new NodeId(down.getFirst()))
             ? "run 'partita cluster remove %s', or start it again".formatted(down.getFirst())
             : nextStep(down, isAvailable, hasQuorums));
+  }
+
+  private static List<String> downNodes(Membership membership, Set<NodeId> responding) {
+    return membership.members().stream()
+        .map(ClusterNode::id)
+        .filter(id -> !responding.contains(id))
+        .map(NodeId::text)
+        .toList();
   }
 
   private static boolean isDrained(Membership membership, NodeId id) {
